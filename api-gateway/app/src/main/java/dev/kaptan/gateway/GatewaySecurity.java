@@ -1,5 +1,6 @@
 package dev.kaptan.gateway;
 
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.engine.authorization.AddedAuthorizers;
 import dev.kaptan.api.engine.authorization.AuthorizerFactory;
@@ -91,11 +92,17 @@ final class GatewaySecurity {
         var remote = new ArrayList<TokenAuthenticator>();
         var added = AuthenticationProviderAdapter.of(providers);
         if (added != null) {
-            remote.add(TokenAuthenticators.guarded(added.name(), added));
+            remote.add(
+                    TokenAuthenticators.guarded(
+                            added, reservedNames(GatewayProperties.AUTHENTICATION_PROVIDERS)));
         }
         remote.addAll(tokenWebhooks());
         return new AuthenticatorConfig(
                 local, remote, () -> anonymous(rules == null ? null : rules.get().anonymous()));
+    }
+
+    private ReservedNames reservedNames(String source) {
+        return ReservedNames.fromEntries(source, properties.allowedSystemNames());
     }
 
     /** Returns the OIDC providers that are trusted now. */
@@ -120,7 +127,8 @@ final class GatewaySecurity {
                                         server,
                                         webhook.version(),
                                         properties.serviceAccount().issuer(),
-                                        webhook.cacheTtl()));
+                                        webhook.cacheTtl(),
+                                        reservedNames(GatewayProperties.TOKEN_WEBHOOK)));
         return List.of((token, audiences) -> tokens.get().authenticate(token, audiences));
     }
 
@@ -137,13 +145,16 @@ final class GatewaySecurity {
         if (provider == null) {
             return null;
         }
-        var fixed = OidcAndAnonymousConfig.of(provider.settings(), Clock.systemUTC());
+        var fixed =
+                OidcAndAnonymousConfig.of(
+                        provider.settings(), this::reservedNames, Clock.systemUTC());
         return () -> fixed;
     }
 
     private OidcAndAnonymousConfig authenticationRules(
             Path file, @Nullable OidcAndAnonymousConfig before) {
-        var loaded = OidcAndAnonymousConfig.read(file, before, Clock.systemUTC());
+        var loaded =
+                OidcAndAnonymousConfig.read(file, before, this::reservedNames, Clock.systemUTC());
         if (loaded.anonymous() != null && properties.anonymous() != null) {
             throw new IllegalArgumentException(
                     "kaptan.gateway.anonymous cannot be set when anonymous is in " + file);

@@ -47,6 +47,16 @@ public final class FakeOidcProvider implements AutoCloseable {
     /** The query of the last authorization request. */
     public volatile Map<String, String> authorizationRequest = Map.of();
 
+    /** The scopes that the client may not request, although the provider offers them. */
+    public volatile List<String> forbiddenScopes = List.of();
+
+    public final ObjectNode deviceResponse =
+            Json.object()
+                    .put("user_code", "ABCD")
+                    .put("device_code", "device")
+                    .put("expires_in", 600)
+                    .put("interval", 1);
+
     private final RSAKey key = new RSAKeyGenerator(2048).keyID("k").generate();
     private final TestPki pki;
     private final HttpsServer server;
@@ -91,18 +101,20 @@ public final class FakeOidcProvider implements AutoCloseable {
                                 call,
                                 form(call.getRequestURI().getRawQuery())
                                         .get("post_logout_redirect_uri")));
+        deviceResponse.put("verification_uri", url() + "/verify");
+        server.createContext("/device", call -> respond(call, 200, deviceResponse));
         server.createContext(
-                "/device",
+                "/claims",
                 call ->
                         respond(
                                 call,
-                                200,
-                                Json.object()
-                                        .put("verification_uri", url() + "/verify")
-                                        .put("user_code", "ABCD")
-                                        .put("device_code", "device")
-                                        .put("expires_in", 600)
-                                        .put("interval", 1)));
+                                "Bearer sesame"
+                                                .equals(
+                                                        call.getRequestHeaders()
+                                                                .getFirst("Authorization"))
+                                        ? 200
+                                        : 401,
+                                idToken(Map.of("groups", List.of("far")))));
         // A browser opens connections that it does not use, and each blocks a thread.
         server.setExecutor(Thread::startVirtualThread);
         server.start();
@@ -115,7 +127,11 @@ public final class FakeOidcProvider implements AutoCloseable {
         redirect(
                 call,
                 authorizationRequest.get("redirect_uri")
-                        + "?code=c&state="
+                        + (forbiddenScopes.stream()
+                                        .anyMatch(authorizationRequest.get("scope")::contains)
+                                ? "?error=invalid_scope"
+                                : "?code=c")
+                        + "&state="
                         + URLEncoder.encode(authorizationRequest.get("state"), UTF_8));
     }
 

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -40,6 +41,7 @@ class OidcAuthenticationTest {
                 - issuer:
                     url: %s
                     audiences: [kaptan]
+                    egressSelectorType: controlplane
                     certificateAuthority: |
                 %s
                   claimMappings:
@@ -67,6 +69,78 @@ class OidcAuthenticationTest {
             assertThat(gateway.get(nobody, "/version").statusCode()).isEqualTo(401);
         } finally {
             provider.close();
+        }
+    }
+
+    private static String tokenWithGroupsAt(FakeOidcProvider provider, Map<String, String> source) {
+        var claims =
+                new HashMap<String, Object>(
+                        Map.of(
+                                "_claim_names",
+                                Map.of("groups", "src1"),
+                                "_claim_sources",
+                                Map.of("src1", source)));
+        claims.put("groups", null);
+        return provider.idToken(claims);
+    }
+
+    @Test
+    void distributedGroupsAreResolvedOrTheTokenIsRejectedAndOnlyAllowedSystemNamesPass()
+            throws Exception {
+        try (var provider =
+                        new FakeOidcProvider(Files.createDirectory(folder.resolve("provider")));
+                var gateway =
+                        TestGateway.start(
+                                Files.createDirectory(folder.resolve("gateway")),
+                                ApiServer::start,
+                                provider.gatewayProperties(
+                                        "--kaptan.gateway.oidc.groups-claim=groups",
+                                        "--kaptan.gateway.allowed-system-names="
+                                                + provider.url()
+                                                + "=system:boot*,token-webhook=system:masters"))) {
+            var endpoint = provider.url() + "/claims";
+            assertThat(
+                            whoAmI(
+                                            gateway,
+                                            tokenWithGroupsAt(
+                                                    provider,
+                                                    Map.of(
+                                                            "endpoint",
+                                                            endpoint,
+                                                            "access_token",
+                                                            "sesame")))
+                                    .body())
+                    .contains("\"far\"");
+            assertThat(
+                            whoAmI(
+                                            gateway,
+                                            tokenWithGroupsAt(
+                                                    provider,
+                                                    Map.of("JWT", provider.idToken(Map.of()))))
+                                    .body())
+                    .contains("\"dev\"");
+            // The first is Entra ID's form, whose endpoint needs another token.
+            for (var source :
+                    List.of(
+                            Map.of("endpoint", endpoint),
+                            Map.of("JWT", provider.idToken(Map.of("aud", "other"))),
+                            Map.<String, String>of())) {
+                assertThat(whoAmI(gateway, tokenWithGroupsAt(provider, source)).statusCode())
+                        .as("%s", source)
+                        .isEqualTo(401);
+            }
+
+            assertThat(
+                            whoAmI(
+                                            gateway,
+                                            provider.idToken(
+                                                    Map.of("groups", "system:bootstrappers")))
+                                    .body())
+                    .contains("system:bootstrappers");
+            assertThat(
+                            whoAmI(gateway, provider.idToken(Map.of("groups", "system:masters")))
+                                    .statusCode())
+                    .isEqualTo(401);
         }
     }
 

@@ -15,6 +15,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -24,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 /** The authorization code grant with PKCE, on a loopback redirect (RFC 8252). */
 final class BrowserFlow {
 
-    private static final String HOST = "127.0.0.1";
+    static final String HOST = "127.0.0.1";
     private static final String PATH = "/callback";
     private static final int TIMEOUT_MINUTES = 5;
 
@@ -34,9 +35,11 @@ final class BrowserFlow {
     private BrowserFlow() {}
 
     /**
+     * @param host the name of 127.0.0.1 in the redirect URI
      * @param port 0 picks a free port
      */
-    static Tokens run(OidcClient client, int port) throws IOException, InterruptedException {
+    static Tokens run(OidcClient client, List<String> scopes, String host, int port)
+            throws IOException, InterruptedException {
         var endpoint = client.endpoint("authorization_endpoint");
         var flow = new BrowserFlow();
         var server = listen(port);
@@ -46,8 +49,9 @@ final class BrowserFlow {
         try {
             return flow.authorize(
                     client,
+                    scopes,
                     endpoint,
-                    "http://" + HOST + ":" + server.getAddress().getPort() + PATH);
+                    "http://" + host + ":" + server.getAddress().getPort() + PATH);
         } finally {
             server.stop(0);
         }
@@ -61,10 +65,13 @@ final class BrowserFlow {
         }
     }
 
-    private Tokens authorize(OidcClient client, String endpoint, String redirect)
+    private Tokens authorize(
+            OidcClient client, List<String> scopes, String endpoint, String redirect)
             throws IOException, InterruptedException {
         var verifier = OidcClient.randomText();
-        var request = client.authorizationRequest(verifier);
+        var request = client.authorizationRequest(scopes, verifier);
+        request.put("access_type", "offline"); // Google's form of the scope offline_access
+
         request.putAll(Map.of("response_type", "code", "redirect_uri", redirect, "state", state));
         open(endpoint + (endpoint.contains("?") ? "&" : "?") + OidcClient.encode(request));
         var response = responses.poll(TIMEOUT_MINUTES, TimeUnit.MINUTES);

@@ -5,6 +5,7 @@ import dev.kaptan.helpers.time.Deadline;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /** The device authorization grant (RFC 8628). */
@@ -15,18 +16,20 @@ final class DeviceFlow {
 
     private DeviceFlow() {}
 
-    static Tokens run(OidcClient client) throws IOException, InterruptedException {
+    static Tokens run(OidcClient client, List<String> scopes)
+            throws IOException, InterruptedException {
         // Keycloak requires PKCE here too if the client does. Other providers ignore it.
         var verifier = OidcClient.randomText();
         var grant =
                 client.requireSuccess(
                         client.post(
                                 "device_authorization_endpoint",
-                                client.authorizationRequest(verifier)));
+                                client.authorizationRequest(scopes, verifier)));
+        // Google keeps the name that the field had in a draft.
+        var address = grant.path("verification_uri").asString(Json.text(grant, "verification_url"));
         System.err.printf(
                 "To sign in, open %s and confirm the code %s%n",
-                grant.path("verification_uri_complete")
-                        .asString(Json.text(grant, "verification_uri")),
+                grant.path("verification_uri_complete").asString(address),
                 Json.text(grant, "user_code"));
         var poll =
                 Map.of(

@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
  * Prints an <a href="https://kubernetes.io/docs/reference/config-api/client-authentication.v1/">
@@ -32,6 +34,8 @@ public final class LoginCommand implements Callable<Integer> {
 
     /** A token must still be valid when kubectl's request arrives. */
     private static final Duration MIN_VALIDITY = Duration.ofSeconds(10);
+
+    private static final List<String> BASIC_SCOPES = List.of("openid", "profile", "email");
 
     @Option(
             names = "--issuer-url",
@@ -63,8 +67,10 @@ public final class LoginCommand implements Callable<Integer> {
             names = "--scopes",
             split = ",",
             paramLabel = "SCOPE",
-            description = "The scopes to request (default: openid,profile,email)")
-    List<String> scopes = List.of("openid", "profile", "email");
+            description =
+                    "The scopes to request (default: openid,profile,email, and groups and"
+                            + " offline_access if the provider offers them)")
+    @Nullable List<String> scopes;
 
     @Option(names = "--device", description = "Sign in with a code, in a browser on any device")
     boolean device;
@@ -78,15 +84,28 @@ public final class LoginCommand implements Callable<Integer> {
     int port;
 
     @Option(
+            names = "--redirect-localhost",
+            description =
+                    "Use http://localhost:PORT/callback instead, as Entra ID's portal requires")
+    boolean localhost;
+
+    @Option(
             names = "--logout",
             description = "Delete the cached tokens, and revoke the refresh token")
     boolean logout;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var client = new OidcClient(issuer, clientId, clientSecret, scopes, authority);
+        var client = new OidcClient(issuer, clientId, clientSecret, authority);
         var directory = UserDirectories.home().resolve(".kube/cache/kaptan-login");
-        try (var cache = TokenCache.lock(directory, issuer + " " + clientId + " " + scopes)) {
+        try (var cache =
+                TokenCache.lock(
+                        directory,
+                        issuer
+                                + " "
+                                + clientId
+                                + " "
+                                + Objects.requireNonNullElse(scopes, BASIC_SCOPES))) {
             var tokens = cache.read();
             if (logout) {
                 cache.delete();
@@ -113,7 +132,28 @@ public final class LoginCommand implements Callable<Integer> {
             }
             System.err.println("Your session has expired.");
         }
-        return device ? DeviceFlow.run(client) : BrowserFlow.run(client, port);
+        if (scopes != null) {
+            return signIn(client, scopes);
+        }
+        var optional = client.offeredOptionalScopes();
+        try {
+            return signIn(client, Stream.concat(BASIC_SCOPES.stream(), optional.stream()).toList());
+        } catch (OidcClient.RefusedException e) {
+            if (optional.isEmpty() || !e.concernsScopes()) {
+                throw e;
+            }
+            System.err.printf(
+                    "%s. Trying without %s.%n", e.getMessage(), String.join(" and ", optional));
+            return signIn(client, BASIC_SCOPES);
+        }
+    }
+
+    private Tokens signIn(OidcClient client, List<String> requested)
+            throws IOException, InterruptedException {
+        return device
+                ? DeviceFlow.run(client, requested)
+                : BrowserFlow.run(
+                        client, requested, localhost ? "localhost" : BrowserFlow.HOST, port);
     }
 
     /** Responds in the API version that kubectl asks for. */

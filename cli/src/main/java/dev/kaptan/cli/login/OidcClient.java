@@ -27,8 +27,10 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Calls the endpoints of a provider, only over HTTPS. It connects with the first call. */
 final class OidcClient {
@@ -39,27 +41,42 @@ final class OidcClient {
     private static final EnvironmentProxySelector PROXIES =
             EnvironmentProxySelector.FROM_PROCESS_ENV;
 
+    /** The errors after which a refresh token may still be valid. */
+    private static final Set<String> OUTAGES = Set.of("server_error", "temporarily_unavailable");
+
+    /** An OAuth 2.0 error response. */
+    static final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final String error;
+
+        private RefusedException(String error, String message) {
+            super(message);
+            this.error = error;
+        }
+
+        /** Keycloak has a code of its own for a user who may not have offline tokens. */
+        boolean concernsScopes() {
+            return error.equals("invalid_scope") || error.equals("not_allowed");
+        }
+    }
+
     private final String issuer;
     private final String clientId;
     private final @Nullable String secret;
-    private final List<String> scopes;
+
     private final @Nullable Path authority;
     private @Nullable HttpClient http;
     private @Nullable ObjectNode metadata;
 
-    OidcClient(
-            String issuer,
-            String clientId,
-            @Nullable String secret,
-            List<String> scopes,
-            @Nullable Path authority) {
+    OidcClient(String issuer, String clientId, @Nullable String secret, @Nullable Path authority) {
         if (!issuer.startsWith("https://")) {
             throw new UserException("--issuer-url must be an https URL, not " + issuer);
         }
         this.issuer = issuer;
         this.clientId = clientId;
         this.secret = secret;
-        this.scopes = scopes;
+
         this.authority = authority;
     }
 
@@ -70,8 +87,15 @@ final class OidcClient {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
+    /** Returns those scopes for groups and for refresh tokens that the provider offers. */
+    List<String> offeredOptionalScopes() throws IOException, InterruptedException {
+        return Stream.of("groups", "offline_access")
+                .filter(Json.strings(metadata().path("scopes_supported"))::contains)
+                .toList();
+    }
+
     /** Returns the parameters that begin either flow, with a PKCE challenge (RFC 7636). */
-    Map<String, String> authorizationRequest(String verifier) {
+    Map<String, String> authorizationRequest(List<String> scopes, String verifier) {
         return new HashMap<>(
                 Map.of(
                         "client_id",
@@ -153,8 +177,10 @@ final class OidcClient {
                 post(
                         "token_endpoint",
                         Map.of("grant_type", "refresh_token", "refresh_token", old.refreshToken()));
-        if (Json.text(response, "error").equals("invalid_grant")
-                || !requireSuccess(response).has("id_token")) {
+        if (OUTAGES.contains(Json.text(response, "error"))) {
+            requireSuccess(response);
+        }
+        if (!response.has("id_token")) {
             return null;
         }
         return tokens(
@@ -172,7 +198,8 @@ final class OidcClient {
 
     ObjectNode requireSuccess(ObjectNode response) throws IOException {
         if (response.has("error")) {
-            throw new IOException(
+            throw new RefusedException(
+                    Json.text(response, "error"),
                     issuer
                             + " refused: "
                             + response.path("error_description")
@@ -189,10 +216,14 @@ final class OidcClient {
         try {
             var response = BoundedHttpCall.send(http, request, MAX_RESPONSE_BYTES, TIMEOUT);
             var body = objectOrEmpty(response.body());
-            if (response.statusCode() != 200 && !body.has("error")) {
-                throw new IOException("status " + response.statusCode());
+            int status = response.statusCode();
+            if (status == 200 || body.has("error")) {
+                return body;
             }
-            return body;
+            if (status == 400 || status == 401 || status == 403) {
+                return body.put("error", "status " + status);
+            }
+            throw new IOException("status " + status);
         } catch (IOException e) {
             throw new IOException(
                     "cannot call " + request.uri() + ": " + BoundedHttpCall.describe(e), e);

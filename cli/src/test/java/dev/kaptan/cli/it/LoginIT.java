@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -139,7 +140,7 @@ class LoginIT {
     void anExpiredSessionStartsALoginThatIgnoresAForgedState() throws IOException {
         provider.issue(EXPIRED);
         login("--device").run(TIMEOUT).orThrow();
-        provider.tokenResponse = Json.object().put("error", "invalid_grant");
+        provider.tokenResponse = Json.object().put("error", "invalid_request"); // as Dex 2.45 does
         var browser = Files.move(home.resolve("browser"), home.resolve("by-hand")).toString();
 
         try (var login = login().start()) {
@@ -154,6 +155,38 @@ class LoginIT {
             login.awaitOutput("ExecCredential", TIMEOUT);
             assertThat(provider.tokenRequest).containsEntry("code", "c");
         }
+    }
+
+    @Test
+    void theOptionalScopesAreRequestedWhereTheProviderOffersAndAllowsThem() {
+        provider.metadata
+                .putArray("scopes_supported")
+                .add("openid")
+                .add("groups")
+                .add("offline_access");
+        login("--redirect-localhost").run(TIMEOUT).orThrow();
+        assertThat(provider.authorizationRequest)
+                .containsEntry("scope", "openid profile email groups offline_access")
+                .containsEntry("access_type", "offline");
+        assertThat(provider.authorizationRequest.get("redirect_uri"))
+                .matches("http://localhost:\\d+/callback");
+
+        login("--logout").run(TIMEOUT).orThrow();
+        provider.forbiddenScopes = List.of("groups");
+        assertThat(login().run(TIMEOUT).all())
+                .contains("Trying without groups and offline_access.", "ExecCredential");
+        assertThat(provider.authorizationRequest).containsEntry("scope", "openid profile email");
+    }
+
+    @Test
+    void googlesDeviceFlowShowsItsAddressAndAnOutageKeepsTheSession() {
+        provider.deviceResponse.set(
+                "verification_url", provider.deviceResponse.remove("verification_uri"));
+        provider.issue(EXPIRED);
+        assertThat(login("--device").run(TIMEOUT).errors()).contains(provider.url() + "/verify");
+
+        provider.tokenResponse = Json.object().put("error", "temporarily_unavailable");
+        assertFails(provider.url() + " refused: temporarily_unavailable", login());
     }
 
     @Test

@@ -35,9 +35,11 @@ import java.util.Set;
  */
 record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAccess anonymous) {
 
-    private static final String DISCOVERY = "/.well-known/openid-configuration";
     private static final Set<String> API_VERSIONS =
-            Set.of("apiserver.config.k8s.io/v1", "apiserver.config.k8s.io/v1beta1");
+            Set.of(
+                    "apiserver.config.k8s.io/v1",
+                    "apiserver.config.k8s.io/v1beta1",
+                    "apiserver.config.k8s.io/v1alpha1");
 
     AuthenticationConfigFile {
         issuers = List.copyOf(issuers);
@@ -84,7 +86,12 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 "discoveryURL",
                 "certificateAuthority",
                 "audiences",
-                "audienceMatchPolicy");
+                "audienceMatchPolicy",
+                "egressSelectorType");
+        // There is no egress proxy to select: the gateway reaches both networks itself.
+        require(
+                Json.text(issuer, "egressSelectorType").matches("|controlplane|cluster"),
+                at + "egressSelectorType: egress selector must be either controlplane or cluster");
         String url = requireHttps(Json.text(issuer, "url"), at + "url");
         String discovery = Json.text(issuer, "discoveryURL");
         List<String> audiences = strings(issuer, at, "audiences");
@@ -101,10 +108,9 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 at + "certificateAuthority: must be certificates in PEM format");
         return new OidcIssuer(
                 url,
-                URI.create(
-                        discovery.isEmpty()
-                                ? url.replaceFirst("/$", "") + DISCOVERY
-                                : requireHttps(discovery, at + "discoveryURL")),
+                discovery.isEmpty()
+                        ? OidcIssuer.defaultDiscovery(url)
+                        : URI.create(requireHttps(discovery, at + "discoveryURL")),
                 authorities,
                 audiences,
                 OidcIssuer.ALGORITHMS,

@@ -39,7 +39,8 @@ record ClaimExpression(String text, String variable, CelProgram program) {
 
     /** Returns whether an expression's text refers to a claim. */
     static boolean referencesClaim(String claim, String text) {
-        return Pattern.compile("claims\\s*(\\.\\s*|\\[\\s*)\\??\\s*['\"]?" + claim + "\\b")
+        return Pattern.compile(
+                        "claims\\s*(\\.\\s*|\\[\\s*)\\??\\s*['\"]?" + Pattern.quote(claim) + "\\b")
                 .matcher(text)
                 .find();
     }

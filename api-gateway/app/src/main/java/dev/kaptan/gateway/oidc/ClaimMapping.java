@@ -14,6 +14,9 @@ sealed interface ClaimMapping {
     /** Returns all values, or none if the token lacks the claim. */
     List<String> values(ObjectNode claims);
 
+    /** Returns whether it reads a claim. */
+    boolean uses(String claim);
+
     /** Returns the single value, or an empty string. */
     default String value(ObjectNode claims) {
         List<String> values = values(claims);
@@ -49,6 +52,11 @@ sealed interface ClaimMapping {
             return values;
         }
 
+        @Override
+        public boolean uses(String claim) {
+            return name.equals(claim);
+        }
+
         private InvalidTokenException notStrings() {
             return new InvalidTokenException(
                     "claim " + name + " is neither a string nor a list of strings");
@@ -61,6 +69,11 @@ sealed interface ClaimMapping {
         public List<String> values(ObjectNode claims) {
             return expression.strings(claims);
         }
+
+        @Override
+        public boolean uses(String claim) {
+            return ClaimExpression.referencesClaim(claim, expression.text());
+        }
     }
 
     /** Leaves the attribute unset. */
@@ -68,6 +81,11 @@ sealed interface ClaimMapping {
         @Override
         public List<String> values(ObjectNode claims) {
             return List.of();
+        }
+
+        @Override
+        public boolean uses(String claim) {
+            return false;
         }
     }
 }

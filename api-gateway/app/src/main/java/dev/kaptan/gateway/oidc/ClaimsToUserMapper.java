@@ -1,6 +1,5 @@
 package dev.kaptan.gateway.oidc;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticators;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.plugin.authentication.User;
@@ -89,7 +88,7 @@ record ClaimsToUserMapper(
             ObjectNode shown = toJson(user);
             users.forEach(rule -> rule.check(shown));
         }
-        return TokenAuthenticators.requireUnreserved(user);
+        return user;
     }
 
     private static ObjectNode toJson(User user) {

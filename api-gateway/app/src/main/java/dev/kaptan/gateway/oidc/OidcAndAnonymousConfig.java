@@ -1,5 +1,6 @@
 package dev.kaptan.gateway.oidc;
 
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.gateway.security.AnonymousAccess;
 
 import org.jspecify.annotations.Nullable;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The trusted OIDC issuers and the anonymous access settings.
@@ -24,11 +26,17 @@ public record OidcAndAnonymousConfig(
      * @throws IllegalArgumentException naming the file and field, if the configuration is invalid
      */
     public static OidcAndAnonymousConfig read(
-            Path file, @Nullable OidcAndAnonymousConfig before, Clock clock) {
+            Path file,
+            @Nullable OidcAndAnonymousConfig before,
+            Function<String, ReservedNames> reserved,
+            Clock clock) {
         var configuration = AuthenticationConfigFile.read(file);
         return new OidcAndAnonymousConfig(
                 OidcAuthenticator.of(
-                        configuration.issuers(), before == null ? null : before.tokens(), clock),
+                        configuration.issuers(),
+                        before == null ? null : before.tokens(),
+                        reserved,
+                        clock),
                 configuration.anonymous());
     }
 
@@ -37,8 +45,9 @@ public record OidcAndAnonymousConfig(
      *
      * @throws IllegalArgumentException naming the invalid setting
      */
-    public static OidcAndAnonymousConfig of(OidcSettings provider, Clock clock) {
+    public static OidcAndAnonymousConfig of(
+            OidcSettings provider, Function<String, ReservedNames> reserved, Clock clock) {
         return new OidcAndAnonymousConfig(
-                OidcAuthenticator.of(List.of(provider.issuer()), null, clock), null);
+                OidcAuthenticator.of(List.of(provider.issuer()), null, reserved, clock), null);
     }
 }

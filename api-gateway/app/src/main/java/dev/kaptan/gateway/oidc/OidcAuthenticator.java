@@ -2,6 +2,7 @@ package dev.kaptan.gateway.oidc;
 
 import com.nimbusds.jwt.SignedJWT;
 
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
 import org.jspecify.annotations.Nullable;
@@ -20,9 +21,15 @@ public final class OidcAuthenticator implements TokenAuthenticator {
     private final Map<String, OidcProvider> issuers = new LinkedHashMap<>();
 
     OidcAuthenticator(
-            Collection<OidcIssuer> trusted, Function<OidcIssuer, JwksSource> keys, Clock clock) {
+            Collection<OidcIssuer> trusted,
+            Function<OidcIssuer, JwksSource> keys,
+            Function<String, ReservedNames> reserved,
+            Clock clock) {
         for (OidcIssuer issuer : trusted) {
-            issuers.put(issuer.url(), new OidcProvider(issuer, keys.apply(issuer), clock));
+            issuers.put(
+                    issuer.url(),
+                    new OidcProvider(
+                            issuer, keys.apply(issuer), reserved.apply(issuer.url()), clock));
         }
     }
 
@@ -33,7 +40,10 @@ public final class OidcAuthenticator implements TokenAuthenticator {
      *     with unchanged connection settings, because a provider may be down right now
      */
     static OidcAuthenticator of(
-            Collection<OidcIssuer> trusted, @Nullable OidcAuthenticator before, Clock clock) {
+            Collection<OidcIssuer> trusted,
+            @Nullable OidcAuthenticator before,
+            Function<String, ReservedNames> reserved,
+            Clock clock) {
         return new OidcAuthenticator(
                 trusted,
                 issuer -> {
@@ -43,6 +53,7 @@ public final class OidcAuthenticator implements TokenAuthenticator {
                                     issuer, OidcProviderClient.of(issuer.authorities()), clock)
                             : known;
                 },
+                reserved,
                 clock);
     }
 

@@ -30,6 +30,16 @@ record OidcIssuer(
         algorithms = Set.copyOf(algorithms);
     }
 
+    /** Returns another issuer with the same CA, audiences and algorithms. */
+    OidcIssuer at(String otherUrl) {
+        return new OidcIssuer(
+                otherUrl, defaultDiscovery(otherUrl), authorities, audiences, algorithms, rules);
+    }
+
+    static URI defaultDiscovery(String url) {
+        return URI.create(url.replaceFirst("/$", "") + "/.well-known/openid-configuration");
+    }
+
     OidcIssuer withAlgorithms(Set<String> others) {
         return new OidcIssuer(url, discovery, authorities, audiences, others, rules);
     }

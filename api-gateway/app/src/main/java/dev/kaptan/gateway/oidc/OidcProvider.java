@@ -1,22 +1,15 @@
 package dev.kaptan.gateway.oidc;
 
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.proc.JWSVerificationKeySelector;
-import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.SignedJWT;
-import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.httpclient.EnvironmentProxySelector;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
 import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.oauth2.jwt.JwtException;
-import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,27 +17,23 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.text.ParseException;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A trusted identity provider, which verifies its ID tokens. Thread-safe. */
 public final class OidcProvider {
 
-    /** Upstream's clock skew allowance, applied only to {@code nbf}. */
-    private static final Duration LEEWAY = Duration.ofMinutes(5);
-
     private final OidcIssuer issuer;
     private final JwksSource keys;
-    private final JwtDecoder decoder;
-    private final Clock clock;
+    private final JwtVerifier verifier;
+    private final DistributedClaims distributed;
+    private final ReservedNames reserved;
 
-    OidcProvider(OidcIssuer issuer, JwksSource keys, Clock clock) {
+    OidcProvider(OidcIssuer issuer, JwksSource keys, ReservedNames reserved, Clock clock) {
         this.issuer = issuer;
         this.keys = keys;
-        this.decoder = decoder(issuer, keys);
-        this.clock = clock;
+        this.verifier = new JwtVerifier(issuer, keys, clock);
+        this.distributed = new DistributedClaims(issuer, verifier, clock);
+        this.reserved = reserved;
     }
 
     /** Returns the exact {@code iss} claim of its tokens. */
@@ -86,8 +75,8 @@ public final class OidcProvider {
                 throw new InvalidTokenException(
                         "the token's issuer is " + named + ", not " + url());
             }
-            var decoded = decode(jwt);
-            user(jwt, decoded);
+            var decoded = verifier.verify(jwt);
+            userOfVerified(jwt);
             return decoded;
         } catch (ParseException e) {
             throw new InvalidTokenException("the token is not a signed JWT");
@@ -96,12 +85,14 @@ public final class OidcProvider {
 
     /** Verifies a token that names this issuer. */
     User user(SignedJWT jwt) {
-        return user(jwt, decode(jwt));
+        verifier.verify(jwt);
+        return userOfVerified(jwt);
     }
 
-    private User user(SignedJWT jwt, Jwt decoded) {
-        requireValidTimeAndAudience(decoded);
-        return issuer.rules().user(Json.parseObject(jwt.getPayload().toBytes()));
+    private User userOfVerified(SignedJWT jwt) {
+        var claims = Json.parseObject(jwt.getPayload().toBytes());
+        distributed.resolveGroups(claims);
+        return reserved.check(issuer.rules().user(claims));
     }
 
     /** Returns the cached keys, if they are also those of an issuer with these settings. */
@@ -110,57 +101,5 @@ public final class OidcProvider {
                         && issuer.authorities().equals(other.authorities())
                 ? keys
                 : null;
-    }
-
-    /**
-     * Returns a decoder that checks only the signature. Like upstream, it accepts any {@code typ}
-     * header.
-     */
-    private static JwtDecoder decoder(OidcIssuer issuer, JwksSource keys) {
-        var algorithms =
-                issuer.algorithms().stream().map(JWSAlgorithm::parse).collect(Collectors.toSet());
-        var processor = new DefaultJWTProcessor<SecurityContext>();
-        processor.setJWSKeySelector(new JWSVerificationKeySelector<>(algorithms, keys));
-        processor.setJWSTypeVerifier((_, _) -> {});
-        processor.setJWTClaimsSetVerifier((_, _) -> {});
-        var decoder = new NimbusJwtDecoder(processor);
-        decoder.setJwtValidator(_ -> OAuth2TokenValidatorResult.success());
-        return decoder;
-    }
-
-    private Jwt decode(SignedJWT jwt) {
-        JWSAlgorithm algorithm = jwt.getHeader().getAlgorithm();
-        if (!issuer.algorithms().contains(algorithm.getName())) {
-            throw new InvalidTokenException("signatures with " + algorithm + " are not accepted");
-        }
-        try {
-            return keys.withRefresh(() -> decoder.decode(jwt.getParsedString()));
-        } catch (JwtException e) {
-            throw new InvalidTokenException(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /**
-     * Checks the token's validity period and audience. Spring's timestamp validator is not used,
-     * because it would also allow clock skew for {@code exp}.
-     */
-    private void requireValidTimeAndAudience(Jwt jwt) {
-        Instant now = clock.instant();
-        Instant expires = jwt.getExpiresAt();
-        if (expires == null || !expires.isAfter(now)) {
-            throw new InvalidTokenException("the token has expired");
-        }
-        Instant begins = jwt.getNotBefore();
-        if (begins != null && begins.isAfter(now.plus(LEEWAY))) {
-            throw new InvalidTokenException("the token is not valid yet");
-        }
-        List<String> audiences = jwt.getAudience();
-        if (audiences == null || audiences.stream().noneMatch(issuer.audiences()::contains)) {
-            throw new InvalidTokenException(
-                    "expected one of the audiences "
-                            + issuer.audiences()
-                            + " but got "
-                            + audiences);
-        }
     }
 }

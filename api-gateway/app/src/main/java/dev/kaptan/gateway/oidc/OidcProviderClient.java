@@ -11,7 +11,7 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** Fetches an OIDC provider's public documents over HTTPS, with time and size limits. */
+/** Fetches an OIDC provider's documents over HTTPS, with time and size limits. */
 final class OidcProviderClient {
 
     /** Generous, because a provider that has just started, or a busy host, takes many seconds. */
@@ -28,7 +28,7 @@ final class OidcProviderClient {
     static JwksSource.DocumentFetcher of(
             String authorities, EnvironmentProxySelector proxies, Duration timeout) {
         HttpClient client = httpClient(authorities, proxies);
-        return uri -> get(client, proxies, uri, timeout);
+        return uri -> get(client, proxies, uri, "", timeout);
     }
 
     static HttpClient httpClient(String authorities, EnvironmentProxySelector proxies) {
@@ -38,14 +38,24 @@ final class OidcProviderClient {
                 .build();
     }
 
-    private static byte[] get(
-            HttpClient client, EnvironmentProxySelector proxies, URI uri, Duration timeout)
+    /**
+     * @param accessToken empty for none
+     */
+    static byte[] get(
+            HttpClient client,
+            EnvironmentProxySelector proxies,
+            URI uri,
+            String accessToken,
+            Duration timeout)
             throws IOException, InterruptedException {
         if (!"https".equals(uri.getScheme())) {
             throw new IOException("'" + uri + "' is not an https URL");
         }
-        var request = proxies.request(uri).build();
-        var response = BoundedHttpCall.send(client, request, MAX_DOCUMENT_BYTES, timeout);
+        var request = proxies.request(uri);
+        if (!accessToken.isEmpty()) {
+            request.header("Authorization", "Bearer " + accessToken);
+        }
+        var response = BoundedHttpCall.send(client, request.build(), MAX_DOCUMENT_BYTES, timeout);
         if (response.statusCode() != 200) {
             throw new IOException(uri + " returned status " + response.statusCode());
         }

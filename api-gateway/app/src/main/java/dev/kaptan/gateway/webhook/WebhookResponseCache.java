@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /** A thread-safe LRU cache of webhook responses with a time to live. */
-final class WebhookResponseCache<T> {
+public final class WebhookResponseCache<T> {
 
     /** The size of upstream's authorization cache. */
     private static final int MAX_ENTRIES = 8192;
@@ -26,11 +26,11 @@ final class WebhookResponseCache<T> {
                 }
             };
 
-    WebhookResponseCache(LongSupplier nanoClock) {
+    public WebhookResponseCache(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
     }
 
-    synchronized @Nullable T get(String key) {
+    public synchronized @Nullable T get(String key) {
         CacheEntry<T> found = entries.get(key);
         if (found == null) {
             return null;
@@ -42,7 +42,7 @@ final class WebhookResponseCache<T> {
         return found.response();
     }
 
-    synchronized void put(String key, T response, Duration ttl) {
+    public synchronized void put(String key, T response, Duration ttl) {
         if (ttl.isPositive()) {
             entries.put(key, new CacheEntry<>(response, nanoClock.getAsLong() + ttl.toNanos()));
         }

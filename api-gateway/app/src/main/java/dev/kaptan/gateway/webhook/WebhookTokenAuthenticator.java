@@ -1,6 +1,6 @@
 package dev.kaptan.gateway.webhook;
 
-import dev.kaptan.api.engine.authentication.TokenAuthenticators;
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.User;
@@ -38,6 +38,7 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
     private final String version;
     private final String audience;
     private final Duration cacheTtl;
+    private final ReservedNames reserved;
     private final WebhookResponseCache<Optional<Identity>> cache;
 
     WebhookTokenAuthenticator(
@@ -45,7 +46,9 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
             String version,
             String audience,
             Duration cacheTtl,
+            ReservedNames reserved,
             LongSupplier nanoClock) {
+        this.reserved = reserved;
         this.reviewer = reviewer;
         this.version = version;
         this.audience = audience;
@@ -61,9 +64,18 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
      * @param cacheTtl how long a response is cached
      */
     public static WebhookTokenAuthenticator of(
-            KubeconfigWebhookClient server, String version, String audience, Duration cacheTtl) {
+            KubeconfigWebhookClient server,
+            String version,
+            String audience,
+            Duration cacheTtl,
+            ReservedNames reserved) {
         return new WebhookTokenAuthenticator(
-                new WebhookReviewClient(server), version, audience, cacheTtl, System::nanoTime);
+                new WebhookReviewClient(server),
+                version,
+                audience,
+                cacheTtl,
+                reserved,
+                System::nanoTime);
     }
 
     @Override
@@ -109,7 +121,7 @@ public final class WebhookTokenAuthenticator implements TokenAuthenticator {
         Map<String, List<String>> extra = new HashMap<>();
         user.path("extra").forEachEntry((key, values) -> extra.put(key, strings(values)));
         return new Identity(
-                TokenAuthenticators.requireUnreserved(
+                reserved.check(
                         new User(
                                 name, Json.text(user, "uid"), strings(user.path("groups")), extra)),
                 List.of(audience));

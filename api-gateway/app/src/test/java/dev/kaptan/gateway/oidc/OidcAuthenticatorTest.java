@@ -18,6 +18,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
@@ -91,6 +92,7 @@ class OidcAuthenticatorTest {
                 issuer ->
                         new JwksSource(
                                 issuer, this::document, () -> NOW.plusSeconds(seconds.get())),
+                url -> new ReservedNames(url, List.of()),
                 CLOCK);
     }
 
@@ -320,6 +322,7 @@ class OidcAuthenticatorTest {
                 OidcAuthenticator.of(
                         issuers("claimMappings: {username: {claim: sub, prefix: \"new:\"}}"),
                         before,
+                        url -> new ReservedNames(url, List.of()),
                         CLOCK);
         assertThat(user(after, token).name()).isEqualTo("new:ann");
     }

@@ -3,6 +3,7 @@ package dev.kaptan.gateway.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kaptan.api.engine.authentication.ReservedNames;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
 import dev.kaptan.plugin.authentication.User;
@@ -28,7 +29,13 @@ class WebhookTokenAuthenticatorTest {
     private String user = "{\"username\": \"ann\"}";
 
     private final WebhookTokenAuthenticator tokens =
-            new WebhookTokenAuthenticator(this::respond, "v1", AUDIENCE, Duration.ZERO, () -> 0);
+            new WebhookTokenAuthenticator(
+                    this::respond,
+                    "v1",
+                    AUDIENCE,
+                    Duration.ZERO,
+                    new ReservedNames("token-webhook", List.of("system:node:*", "system:nodes")),
+                    () -> 0);
 
     private ObjectNode respond(ObjectNode review, Duration timeout) {
         reviews.add(review);
@@ -60,6 +67,15 @@ class WebhookTokenAuthenticatorTest {
         reviews.clear();
         assertThat(tokens.authenticate("t", List.of("vault"))).isNull();
         assertThat(reviews).isEmpty();
+    }
+
+    /** aws-iam-authenticator names nodes like this. */
+    @Test
+    void acceptsTheAllowedNamesOfTheCluster() {
+        user = "{\"username\": \"system:node:ip-10-0-0-1\", \"groups\": [\"system:nodes\"]}";
+
+        assertThat(tokens.authenticate("t", List.of()).user().groups())
+                .containsExactly("system:nodes");
     }
 
     @Test

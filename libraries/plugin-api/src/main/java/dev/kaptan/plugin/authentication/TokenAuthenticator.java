@@ -40,8 +40,17 @@ public interface TokenAuthenticator extends Plugin {
     @Nullable Identity authenticate(String token, List<String> audiences);
 
     /**
+     * Returns the users and groups with the prefix {@code system:} that its tokens may have. A
+     * final {@code *} matches any rest, as in {@code system:node:*}.
+     */
+    default List<String> allowedSystemNames() {
+        return List.of();
+    }
+
+    /**
      * The user of a token. The server adds the group {@code system:authenticated}, and rejects a
-     * token whose name or other groups start with {@code system:}.
+     * token whose name or other groups start with {@code system:}, unless {@link
+     * #allowedSystemNames} has them.
      *
      * @param audiences the requested audiences that the token is meant for
      */

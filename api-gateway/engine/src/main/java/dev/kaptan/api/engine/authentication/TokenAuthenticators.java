@@ -1,22 +1,16 @@
 package dev.kaptan.api.engine.authentication;
 
-import static java.util.function.Predicate.not;
-
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.Identity;
 import dev.kaptan.plugin.authentication.TokenAuthenticator.InvalidTokenException;
-import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.service.concurrent.PluginGuard;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Combines token authenticators. */
 public final class TokenAuthenticators {
-
-    private static final String RESERVED_PREFIX = "system:";
 
     private TokenAuthenticators() {}
 
@@ -27,7 +21,10 @@ public final class TokenAuthenticators {
     public static TokenAuthenticator added(Plugins plugins) {
         var all =
                 plugins.ofType(TokenAuthenticator.class).stream()
-                        .map(each -> guarded(each.name(), each))
+                        .map(each ->
+                                guarded(
+                                        each,
+                                        new ReservedNames(each.name(), each.allowedSystemNames())))
                         .toList();
         return (token, audiences) -> {
             InvalidTokenException first = null;
@@ -48,39 +45,18 @@ public final class TokenAuthenticators {
         };
     }
 
-    /**
-     * Returns a user that a source outside the cluster has named: a plugin, a Spring Security
-     * provider, an OIDC issuer or a webhook.
-     *
-     * @throws InvalidTokenException if the name or a group is one of the cluster's own, which have
-     *     permissions that no administrator has granted
-     */
-    public static User requireUnreserved(User user) {
-        var groups = user.groups().stream().filter(not(User.AUTHENTICATED_GROUP::equals));
-        Stream.concat(Stream.of(user.name()), groups)
-                .filter(name -> name.startsWith(RESERVED_PREFIX))
-                .findFirst()
-                .ifPresent(name -> {
-                    throw new InvalidTokenException(
-                            "'%s' has the reserved prefix %s".formatted(name, RESERVED_PREFIX));
-                });
-        return user;
-    }
-
-    /**
-     * Runs a user's authenticator under a {@link PluginGuard}, with a name for its failures, and
-     * rejects reserved names.
-     */
-    public static TokenAuthenticator guarded(String name, TokenAuthenticator plugin) {
+    /** Runs a user's authenticator under a {@link PluginGuard}, and rejects reserved names. */
+    public static TokenAuthenticator guarded(TokenAuthenticator plugin, ReservedNames reserved) {
         var guard =
-                new PluginGuard(name, plugin.timeout(), InvalidTokenException.class::isInstance);
+                new PluginGuard(
+                        plugin.name(), plugin.timeout(), InvalidTokenException.class::isInstance);
         return (token, audiences) -> {
             try {
                 var identity =
                         guard.call(
                                 Integer.toString(token.hashCode()),
                                 () -> Optional.ofNullable(plugin.authenticate(token, audiences)));
-                identity.map(Identity::user).ifPresent(TokenAuthenticators::requireUnreserved);
+                identity.map(Identity::user).ifPresent(reserved::check);
                 return identity.orElse(null);
             } catch (PluginGuard.PluginException failure) {
                 throw new InvalidTokenException(String.valueOf(failure.getMessage()));
