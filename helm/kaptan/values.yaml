@@ -5,7 +5,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# The server URL in the administrator's kubeconfig. The default works with `kubectl port-forward`.
+# The server URL in the administrator's kubeconfig. For a local one, the notes print a `kubectl port-forward`.
 server: https://127.0.0.1:6443
 # Additional names and IPs for the API server's certificate, such as a load balancer's.
 hosts: []

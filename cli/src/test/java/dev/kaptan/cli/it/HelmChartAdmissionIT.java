@@ -50,7 +50,7 @@ class HelmChartAdmissionIT {
                     .contains(
                             "objects are in its own store, and would be lost on an external etcd");
             release.helm("upgrade", etcd, "--set=storeMigrated=true").orThrow();
-            assertThat(release.helm("upgrade").errors())
+            assertThat(release.helm("upgrade", "--reset-values").errors())
                     .contains("objects are in an external etcd");
         }
     }

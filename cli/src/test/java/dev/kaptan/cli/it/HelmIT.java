@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.testing.ExternalCommand;
-import dev.kaptan.testing.FreePort;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,27 +48,11 @@ class HelmIT {
     void onKaptanAnUpgradeOfTheDefaultReplicasLosesNoWrite() throws Exception {
         try (var outer = LaunchedCluster.up(1)) {
             var release = new HelmRelease(outer.kubeconfig(), "inner");
-            int port = FreePort.any();
-            release.deploy("install", "--set=server=https://127.0.0.1:" + port);
+            release.deploy("install");
             var inner = release.inner(directory, release.serviceUrl());
             inner.runsADeployment("web");
-            connectsAsTheNotesDescribe(outer, inner.kubeconfig(), port);
 
             release.upgradeLosesNoWrite(inner, NEXT_IMAGE);
-        }
-    }
-
-    private static void connectsAsTheNotesDescribe(
-            LaunchedCluster outer, Path kubeconfig, int port) {
-        try (var forward =
-                outer.kubectlInBackground(
-                        "port-forward",
-                        "--namespace=inside",
-                        "service/inner-gateway",
-                        port + ":6443")) {
-            forward.awaitOutput("Forwarding from", LONG);
-            assertThat(run("kubectl", "--kubeconfig=" + kubeconfig, "get", "nodes"))
-                    .contains("node-0");
         }
     }
 

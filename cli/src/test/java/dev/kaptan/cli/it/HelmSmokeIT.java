@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The short form of {@link HelmIT}: one replica of each service, an image without AOT caches, and
@@ -44,16 +45,38 @@ class HelmSmokeIT {
             release.kubectl(
                     "create", "secret", "generic", "client", "--from-literal=client-secret=s");
 
-            release.deploy("install", HelmRelease.ALL_FEATURES, HelmRelease.ONE_REPLICA);
+            var notes =
+                    release.deploy("install", HelmRelease.ALL_FEATURES, HelmRelease.ONE_REPLICA);
 
             release.inner(directory, release.serviceUrl()).runsADeployment("web");
             assertThat(release.kubectl("logs", "deployment/inner-gateway"))
                     .containsPattern("(?m)^\\{.*audit.k8s.io/v1.*\"resource\":\"deployments\".*}$");
             theServiceMonitorFindsMetrics(release);
+            connectsAsTheNotesSay(
+                    notes,
+                    Map.of(
+                            "HOME",
+                            directory.toString(),
+                            "KUBECONFIG",
+                            outer.kubeconfig().toString()));
             assertThat(release.helm("upgrade", "--reuse-values", "--set=state.replicas=3").all())
                     .contains("state.replicas cannot be changed after installation");
         } finally {
             LaunchedCluster.docker("rmi", "-f", HelmRelease.IMAGE);
+        }
+    }
+
+    private static void connectsAsTheNotesSay(String notes, Map<String, String> environment) {
+        var commands =
+                notes.lines()
+                        .filter(line -> line.startsWith("  ") && line.contains("kubectl"))
+                        .map(line -> ExternalCommand.of("bash", "-c", line).with(environment))
+                        .toList();
+        var timeout = Duration.ofMinutes(1);
+        commands.getFirst().run(timeout).orThrow();
+        try (var forward = commands.get(1).start()) {
+            forward.awaitOutput("Forwarding from 127.0.0.1:16443", timeout);
+            assertThat(commands.get(2).run(timeout).orThrow()).contains("node-0");
         }
     }
 
