@@ -44,6 +44,11 @@ services:
       SPRING_CONFIG_ADDITIONALLOCATION: configtree:/password/
     volumes: [database-password:/password:ro]
 
+  # The fragment tells this store from the built-in one at the same address, so that the gateway refuses the copy that a migration has left there.
+  gateway:
+    environment:
+      KAPTAN_GATEWAY_STORE_ENDPOINTS: "https://state:2379#postgresql"
+
 volumes:
   database:
   database-password:
