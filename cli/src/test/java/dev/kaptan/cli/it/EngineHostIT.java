@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.agent.host.HelperContainerHostAccess;
-import dev.kaptan.agent.host.HostNetworkRulesCleaner;
+import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.network.proxy.DirectPrivilegedHostAccess;
 import dev.kaptan.network.proxy.ProxySettings;
 import dev.kaptan.network.proxy.ReloadGuard;
 import dev.kaptan.runtime.docker.DockerRuntime;
 import dev.kaptan.runtime.docker.DockerSettings;
+import dev.kaptan.standalone.config.ClusterOptions;
+import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.engine.NodeEngine;
+import dev.kaptan.standalone.run.LeftoverServiceRulesCleaner;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,9 +67,12 @@ class EngineHostIT {
     @Tag("nightly")
     void theGuardOfThePoliciesOutlivesItsAgents() throws Exception {
         var pods = "203.0.113.0/24"; // no traffic of this host is in it
+        var table = ClusterOptions.ruleTable(scratch);
+        Files.createDirectories(
+                new DataDirectoryLayout(scratch).nodeDirectories().resolve(DOCKER.node()));
         var settings =
-                new ProxySettings(TABLE, pods, "198.51.100.0/24", null, Set.of("n"), null, true);
-        var list = List.of("nft", "-a", "list", "table", "inet", TABLE + "_guard");
+                new ProxySettings(table, pods, "198.51.100.0/24", null, Set.of("n"), null, true);
+        var list = List.of("nft", "-a", "list", "table", "inet", table + "_guard");
         var local = new DirectPrivilegedHostAccess();
         var tables = new ArrayList<String>();
         try (var runtime = DockerRuntime.of(DOCKER)) {
@@ -81,8 +88,10 @@ class EngineHostIT {
                     tables.add(local.output(list));
                 }
             } finally {
-                HostNetworkRulesCleaner.remove(
-                        runtime, TABLE, pods, List.of(), scratch, scratch.resolve("tools"));
+                new LeftoverServiceRulesCleaner(scratch, List.of())
+                        .remove(
+                                new NodeEngine.Docker(
+                                        DockerSettings.DEFAULT_HOST, IpPrefix.parseIpv4(pods)));
             }
             assertThat(tables.getFirst()).contains("flags owner", pods);
             assertThat(tables.getLast())

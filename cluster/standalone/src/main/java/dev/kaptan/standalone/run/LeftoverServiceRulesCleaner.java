@@ -1,7 +1,9 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.agent.host.HelperContainerHostAccess;
 import dev.kaptan.agent.host.HostNetworkRulesCleaner;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.network.proxy.ReloadGuard;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.docker.DockerRuntime;
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Removes the Service rules and routes that a stopped cluster has left on the host.
@@ -36,6 +39,9 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
      */
     public void remove(NodeEngine engine) throws InterruptedException {
         try {
+            if (engine instanceof NodeEngine.Docker) {
+                removeGuards(engine);
+            }
             switch (engine) {
                 case NodeEngine.Simulated _ -> LOG.debug("Simulated nodes have no Service rules");
                 case NodeEngine.Docker docker when !HostNetworkRulesCleaner.isRoot() ->
@@ -44,6 +50,22 @@ public record LeftoverServiceRulesCleaner(Path dataDirectory, List<String> servi
             }
         } catch (IOException | ContainerRuntimeException e) {
             LOG.debug("Failed to remove the Service rules: {}", e.getMessage());
+        }
+    }
+
+    /** A guard's container belongs to the node that has run the service proxy. */
+    private void removeGuards(NodeEngine engine) {
+        var nodes = new DataDirectoryLayout(dataDirectory).nodeDirectories();
+        var table = ClusterOptions.ruleTable(dataDirectory);
+        try {
+            for (var node : DataDirectoryLayout.children(nodes)) {
+                try (var runtime = Objects.requireNonNull(engine.connect(nodes.resolve(node)))) {
+                    ReloadGuard.endOwners(
+                            new HelperContainerHostAccess(runtime, table, null, null), table);
+                }
+            }
+        } catch (IOException | ContainerRuntimeException e) {
+            LOG.debug("Failed to remove the guards of the NetworkPolicies: {}", e.getMessage());
         }
     }
 

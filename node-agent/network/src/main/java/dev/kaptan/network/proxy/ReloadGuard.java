@@ -133,6 +133,13 @@ public final class ReloadGuard implements NftRuleSource {
                 && host.run(List.of("sh", "-c", FUNCTIONS + "end", "sh", table));
     }
 
+    /** Removes what keeps the owners of both IP families running, for {@link #remove} elsewhere. */
+    public static void endOwners(PrivilegedHostAccess host, String serviceTable) {
+        for (var family : IpFamily.values()) {
+            host.endDetached(table(serviceTable, family));
+        }
+    }
+
     private static String table(String serviceTable, IpFamily family) {
         return serviceTable + family.select("_guard", "_guard_v6");
     }
