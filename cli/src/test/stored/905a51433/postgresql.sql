@@ -346,5 +346,3 @@ CREATE INDEX lease_by_batch ON kaptan_state.lease USING btree (batch);
 --
 -- PostgreSQL database dump complete
 --
-
-\unrestrict gAhaRyjDWacgPm1FzdXecid2VJFjIEP2aAXtd6GX5nc3ZcqtaVjFbXQWbyzuiTZ

@@ -186,7 +186,7 @@ class StoredDataIT {
         // An older psql does not know these commands.
         Files.writeString(
                 dump,
-                store.database().dump().replaceAll("(?m)^\\\\(un)?restrict .*\n", "").strip()
+                store.database().dump().replaceAll("(?m)^\\\\(un)?restrict .*\n?", "").strip()
                         + "\n");
     }
 
