@@ -26,7 +26,7 @@ class GeneratedCasesTest {
     @TempDir private Path directory;
 
     @Test
-    @Tag("integration")
+    @Tag("nightly")
     void aSampleHasUpstreamsResults() throws Exception {
         compare(SAMPLE, recording -> {});
     }
