@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /** Sends the generated cases to kube-apiserver and to Kaptan. */
 class GeneratedCasesTest {
-    /** All cases take several minutes, so {@code -P integration} runs one in so many. */
+    /** All cases take several minutes, so the sample has one in so many. */
     private static final int SAMPLE = 7;
 
     @TempDir private Path directory;
