@@ -3,9 +3,13 @@ package dev.kaptan.state.postgres;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
+import java.sql.Connection;
 import java.time.OffsetDateTime;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -17,11 +21,12 @@ final class LostCommitGuard {
     private static final Logger LOG = LoggerFactory.getLogger(LostCommitGuard.class);
 
     /** The name of a WAL file begins with the timeline, which each promotion raises. */
-    private static final String LINEAGE =
-            """
-            SELECT concat_ws('/', system_identifier, left(pg_walfile_name(pg_current_wal_lsn()), 8), ?::regclass::oid)
-            FROM pg_control_system()
-            """;
+    private static final String TIMELINE =
+            "SELECT system_identifier || '/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) FROM"
+                    + " pg_control_system()";
+
+    /** One run of a primary, with one copy of the tables. */
+    private record Server(OffsetDateTime started, String lineage) {}
 
     private final PostgresDatabase database;
     private final LogHead head;
@@ -48,32 +53,46 @@ final class LostCommitGuard {
     }
 
     private void check(long lostRevision) {
-        var started =
-                jdbc.sql("SELECT pg_postmaster_start_time()").query(OffsetDateTime.class).single();
-        var lineage = lineage(started);
+        ConnectionCallback<Server> identification = this::identify;
+        var server = Objects.requireNonNull(database.jdbc().execute(identification));
         database.write(() -> {
             head.lock();
             var recorded = clusters.read().lineage();
             var newest = batches.newest();
-            if ((recorded != null && !recorded.equals(lineage))
+            if ((recorded != null && !recorded.equals(server.lineage()))
                     || (lostRevision > 0 && newest.compacted() <= lostRevision)) {
                 raiseRevision(newest, lostRevision);
             }
-            clusters.recordServer(started, lineage);
+            clusters.recordServer(server.started(), server.lineage());
             return true;
         });
     }
 
-    /** If a service does not reveal the timeline, every start of a server counts as a failover. */
-    private String lineage(OffsetDateTime started) {
-        var table = database.table("cluster");
+    /**
+     * Uses one connection, because others may lead to another server. The row lock fails on a
+     * standby, so that the pool replaces the connection.
+     */
+    private Server identify(Connection connection) {
+        var session = JdbcClient.create(new SingleConnectionDataSource(connection, true));
+        var started =
+                session.sql(
+                                "SELECT pg_postmaster_start_time() FROM %s FOR KEY SHARE"
+                                        .formatted(database.table("cluster")))
+                        .query(OffsetDateTime.class)
+                        .single();
+        var table =
+                session.sql("SELECT ?::regclass::oid")
+                        .param(database.table("cluster"))
+                        .query(Long.class)
+                        .single();
         try {
-            return jdbc.sql(LINEAGE).param(table).query(String.class).single();
+            return new Server(
+                    started, session.sql(TIMELINE).query(String.class).single() + "/" + table);
         } catch (DataAccessException e) {
-            LOG.debug("the server does not tell its timeline", e);
-            return started
-                    + "/"
-                    + jdbc.sql("SELECT ?::regclass::oid").param(table).query(Long.class).single();
+            LOG.debug(
+                    "the server does not tell its timeline, so each restart counts as a failover",
+                    e);
+            return new Server(started, started + "/" + table);
         }
     }
 
