@@ -144,7 +144,8 @@ class WebUiWithoutTlsTest {
     @Tag("integration")
     void theUisAskForNoToken() throws Exception {
         cluster.visit((browser, attempt) -> {
-            for (var page : Map.of("ui", ".sign-in", "swagger-ui", "#welcome").entrySet()) {
+            for (var page :
+                    List.of(Map.entry("swagger-ui", "#welcome"), Map.entry("ui", ".sign-in"))) {
                 browser.open(
                         URI.create(
                                 "http://kaptan-2.localhost:%d/%s/".formatted(port, page.getKey())));
