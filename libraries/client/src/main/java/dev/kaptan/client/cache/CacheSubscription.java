@@ -1,19 +1,28 @@
 package dev.kaptan.client.cache;
 
+import dev.kaptan.service.concurrent.BlockingIoThreads;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Feeds one informer from a {@link SharedCache}, on the informer's own thread. If its handlers fall
- * too far behind, the queued events are dropped and it continues from the cache's current contents,
- * as after a relist.
+ * Feeds one informer from a {@link SharedCache}, on a thread of its own that ends when idle. If its
+ * handlers fall too far behind, the queued events are dropped and it continues from the cache's
+ * current contents, as after a relist.
  */
 final class CacheSubscription<S extends HasMetadata, T extends HasMetadata> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CacheSubscription.class);
 
     static final int CAPACITY = 4096;
 
@@ -22,6 +31,10 @@ final class CacheSubscription<S extends HasMetadata, T extends HasMetadata> {
     private final ReflectorSink<T> informer;
     private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger();
+    private final ExecutorService thread;
+
+    /** Whether a run of {@link #deliverQueued} has yet to begin. */
+    private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /** Whether a resync is queued, which makes events unnecessary. Guarded by the cache. */
     private boolean resyncing;
@@ -30,19 +43,35 @@ final class CacheSubscription<S extends HasMetadata, T extends HasMetadata> {
         this.cache = cache;
         this.view = view;
         this.informer = informer;
+        this.thread = BlockingIoThreads.onDemand("informer " + view.source().path(), 1);
     }
 
     SharedCache<S> cache() {
         return cache;
     }
 
-    /** Waits for the next change and passes it to the informer. */
-    void deliverNext() throws InterruptedException {
-        var delivery = queue.take();
-        try {
-            delivery.run();
-        } finally {
-            unfinished.decrementAndGet();
+    /** Ends the deliveries, and interrupts a running one. */
+    void stop() {
+        thread.shutdownNow();
+    }
+
+    private void schedule(Runnable delivery) {
+        queue.add(delivery);
+        if (scheduled.compareAndSet(false, true)) {
+            thread.execute(this::deliverQueued);
+        }
+    }
+
+    private void deliverQueued() {
+        scheduled.set(false);
+        for (var next = queue.poll(); next != null && !thread.isShutdown(); next = queue.poll()) {
+            try {
+                next.run();
+            } catch (RuntimeException failure) {
+                LOG.warn("Failed to deliver a change of {}", view.source().path(), failure);
+            } finally {
+                unfinished.decrementAndGet();
+            }
         }
     }
 
@@ -79,7 +108,7 @@ final class CacheSubscription<S extends HasMetadata, T extends HasMetadata> {
             requestResync();
         } else if (!resyncing) {
             unfinished.incrementAndGet();
-            queue.add(delivery);
+            schedule(delivery);
         }
     }
 
@@ -88,7 +117,7 @@ final class CacheSubscription<S extends HasMetadata, T extends HasMetadata> {
             resyncing = true;
             unfinished.incrementAndGet();
             unfinished.addAndGet(-queue.drainTo(new ArrayList<>()));
-            queue.add(this::resync);
+            schedule(this::resync);
         }
     }
 

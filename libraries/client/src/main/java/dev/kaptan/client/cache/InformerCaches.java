@@ -108,6 +108,7 @@ public final class InformerCaches implements AutoCloseable {
 
     private synchronized <S extends HasMetadata> void unsubscribe(
             CacheSubscription<S, ?> subscription) {
+        subscription.stop();
         var cache = subscription.cache();
         if (cache.remove(subscription)) {
             caches.values().remove(cache);
@@ -139,7 +140,7 @@ public final class InformerCaches implements AutoCloseable {
         private final ReflectorSink<T> informer;
         private final boolean optional;
         private volatile @Nullable CacheSubscription<?, T> subscription;
-        private volatile boolean stopped;
+        private boolean stopped;
 
         SharedFeed(
                 @Nullable ListWatch<T> accessCheck,
@@ -158,7 +159,7 @@ public final class InformerCaches implements AutoCloseable {
                 for (int failures = 0; !hasAccess(); failures++) {
                     Thread.sleep(SharedInformers.BACKOFF.after(failures));
                 }
-                deliver(subscribe(view, informer, optional));
+                subscribeUnlessStopped();
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
@@ -177,22 +178,9 @@ public final class InformerCaches implements AutoCloseable {
             }
         }
 
-        private void deliver(CacheSubscription<?, T> started) throws InterruptedException {
-            subscription = started;
-            try {
-                while (!stopped) {
-                    deliverNext(started);
-                }
-            } finally {
-                unsubscribe(started);
-            }
-        }
-
-        private void deliverNext(CacheSubscription<?, T> started) throws InterruptedException {
-            try {
-                started.deliverNext();
-            } catch (RuntimeException failure) {
-                LOG.warn("Failed to deliver a change of {}", view.source().path(), failure);
+        private synchronized void subscribeUnlessStopped() {
+            if (!stopped) {
+                subscription = subscribe(view, informer, optional);
             }
         }
 
@@ -211,7 +199,11 @@ public final class InformerCaches implements AutoCloseable {
         }
 
         @Override
-        public void stop() {
+        public synchronized void stop() {
+            var current = subscription;
+            if (current != null && !stopped) {
+                unsubscribe(current);
+            }
             stopped = true;
         }
     }

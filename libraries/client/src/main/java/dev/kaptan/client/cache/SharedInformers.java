@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * The informers of a component. Each resource has one informer, which all callers share.
  *
  * <p>Request informers, add indexes and handlers, then call {@link #start()}. Informers that are
- * requested later start immediately. Each informer uses one thread.
+ * requested later start immediately. Each informer uses one thread at a time.
  */
 public final class SharedInformers implements AutoCloseable {
     static final Backoff BACKOFF =

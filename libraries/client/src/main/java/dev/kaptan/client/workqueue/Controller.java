@@ -12,13 +12,12 @@ import org.slf4j.LoggerFactory;
 
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Takes keys from a work queue and reconciles them on worker threads. This is the only place where
- * failures are retried, with per-key backoff.
+ * Takes keys from a work queue and reconciles them on worker threads, which end when idle. This is
+ * the only place where failures are retried, with per-key backoff.
  */
 public final class Controller<K> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
@@ -28,7 +27,7 @@ public final class Controller<K> implements AutoCloseable {
     private final WorkQueue<K> queue;
     private final Reconciler<K> reconciler;
     private final WorkQueueMetrics metrics;
-    private final List<Thread> workers = new CopyOnWriteArrayList<>();
+    private volatile ExecutorService workers;
 
     /**
      * @param workers how many keys are reconciled at the same time
@@ -43,15 +42,12 @@ public final class Controller<K> implements AutoCloseable {
         this.queue = queue;
         this.reconciler = reconciler;
         this.metrics = metrics;
-        setWorkers(workers);
+        this.workers = BlockingIoThreads.onDemand(name, workers);
     }
 
     /** Sets how many keys are reconciled at the same time. Call it before {@link #start}. */
     public void setWorkers(int count) {
-        workers.clear();
-        for (int i = 0; i < count; i++) {
-            workers.add(BlockingIoThreads.builder().name(name + "-" + i).unstarted(this::work));
-        }
+        workers = BlockingIoThreads.onDemand(name, count);
     }
 
     /** Returns the queue to which event handlers add keys. */
@@ -61,12 +57,13 @@ public final class Controller<K> implements AutoCloseable {
 
     /** Starts the workers, which also process keys added earlier. */
     public void start() {
-        workers.forEach(Thread::start);
+        queue.onEachReadyKey(() -> workers.execute(this::processNext));
     }
 
-    private void work() {
+    private void processNext() {
         try {
-            for (K key = queue.take(); key != null; key = queue.take()) {
+            K key = queue.take();
+            if (key != null) {
                 process(key);
             }
         } catch (InterruptedException stopping) {
@@ -128,15 +125,9 @@ public final class Controller<K> implements AutoCloseable {
     @Override
     public void close() {
         queue.close();
-        workers.forEach(Thread::interrupt);
-        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        workers.shutdownNow();
         try {
-            for (var worker : workers) {
-                var left = deadline - System.nanoTime();
-                if (worker.getState() != Thread.State.NEW && left > 0) {
-                    worker.join(Duration.ofMillis(TimeUnit.NANOSECONDS.toMillis(left) + 1));
-                }
-            }
+            workers.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }

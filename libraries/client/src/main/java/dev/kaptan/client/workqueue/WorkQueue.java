@@ -34,6 +34,7 @@ public final class WorkQueue<K> {
     private final Set<K> processing = new HashSet<>();
     private final Map<K, Integer> failures = new HashMap<>();
     private final Map<K, Instant> delayed = new HashMap<>();
+    private Runnable onReady = () -> {};
     private boolean closed;
 
     public WorkQueue(
@@ -45,6 +46,20 @@ public final class WorkQueue<K> {
         this.delayer = delayer;
         this.clock = clock;
         this.metrics = metrics;
+    }
+
+    /**
+     * Runs an action once for each key that is or becomes ready, so that a {@link #take} for each
+     * run never blocks. The action runs under the queue's lock.
+     */
+    void onEachReadyKey(Runnable action) {
+        lock.lock();
+        try {
+            onReady = action;
+            waiting.forEach(key -> action.run());
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Adds a key for immediate processing. */
@@ -209,5 +224,6 @@ public final class WorkQueue<K> {
         waiting.add(key);
         metrics.depth(waiting.size());
         ready.signal();
+        onReady.run();
     }
 }

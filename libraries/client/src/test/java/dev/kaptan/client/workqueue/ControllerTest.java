@@ -12,8 +12,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -84,6 +88,28 @@ class ControllerTest {
         assertThat(working.await(30, TimeUnit.SECONDS)).isTrue();
         controller.close();
         assertThat(interrupted.await(30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void workersRunAtTheSameTimeEndWhenIdleAndReturn() throws Exception {
+        var together = new CyclicBarrier(3);
+        var workers = new LinkedBlockingQueue<Thread>();
+        Reconciler<Integer> meeting =
+                key -> {
+                    together.await();
+                    workers.add(Thread.currentThread());
+                    return ReconcileResult.done();
+                };
+        try (var controller = controllers.controller("meeting", 3, meeting)) {
+            List.of(1, 2, 3).forEach(controller.queue()::add);
+            controller.start();
+            for (int i = 0; i < 3; i++) {
+                assertThat(workers.take().join(Duration.ofSeconds(30))).isTrue();
+            }
+            List.of(1, 2, 3).forEach(controller.queue()::add);
+            assertThat(List.of(workers.take(), workers.take(), workers.take()))
+                    .doesNotHaveDuplicates();
+        }
     }
 
     @Test

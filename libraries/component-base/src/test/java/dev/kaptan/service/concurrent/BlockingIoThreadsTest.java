@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.time.Duration;
+
 class BlockingIoThreadsTest {
 
     @ParameterizedTest
@@ -21,6 +23,21 @@ class BlockingIoThreadsTest {
         var thread = BlockingIoThreads.builder(virtual).name("one").unstarted(() -> {});
         assertThat(thread.isDaemon()).isTrue();
         assertThat(thread.isVirtual()).isEqualTo(virtual);
+    }
+
+    @Test
+    void anIdleExecutorHasNoThreadAndKeepsItsClassLoader() throws Exception {
+        var own = Thread.currentThread().getContextClassLoader();
+        try (var executor = BlockingIoThreads.onDemand("idle", 2)) {
+            var first = executor.submit(Thread::currentThread).get();
+            assertThat(first.join(Duration.ofSeconds(30))).isTrue();
+
+            Thread.currentThread().setContextClassLoader(ClassLoader.getPlatformClassLoader());
+            assertThat(executor.submit(() -> Thread.currentThread().getContextClassLoader()).get())
+                    .isSameAs(own);
+        } finally {
+            Thread.currentThread().setContextClassLoader(own);
+        }
     }
 
     @Test

@@ -3,38 +3,34 @@ package dev.kaptan.api.engine.storage;
 import dev.kaptan.service.concurrent.BlockingIoThreads;
 
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Delivers events to a listener in order, on its own thread. */
+/** Delivers events to a listener in order, on a thread that ends when idle. */
 final class InMemoryWatch implements AutoCloseable {
 
     private final String prefix;
     private final KeyValueStore.Listener listener;
-    private final LinkedBlockingQueue<Runnable> deliveries = new LinkedBlockingQueue<>();
+    private final ExecutorService deliveries;
     private final AtomicInteger unfinished = new AtomicInteger();
-    private final Thread thread;
 
     InMemoryWatch(String prefix, KeyValueStore.Listener listener) {
         this.prefix = prefix;
         this.listener = listener;
-        this.thread = BlockingIoThreads.builder().name("watch " + prefix).start(this::deliver);
-    }
-
-    private void deliver() {
-        try {
-            while (true) {
-                deliveries.take().run();
-                unfinished.decrementAndGet();
-            }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-        }
+        this.deliveries = BlockingIoThreads.onDemand("watch " + prefix, 1);
     }
 
     private void enqueue(Runnable delivery) {
         unfinished.incrementAndGet();
-        deliveries.add(delivery);
+        deliveries.execute(() -> {
+            try {
+                delivery.run();
+            } catch (RuntimeException | Error lost) {
+                close(); // a later event would hide the gap
+                throw lost;
+            }
+            unfinished.decrementAndGet();
+        });
     }
 
     boolean isIdle() {
@@ -67,6 +63,6 @@ final class InMemoryWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        deliveries.shutdownNow();
     }
 }
