@@ -36,11 +36,11 @@ types:
   ISCSIPersistentVolumeSource:
     lists:
       portals: atomic
-    defaults: {iscsiInterface: default}
+    publishedDefaults: {iscsiInterface: default}
   RBDPersistentVolumeSource:
     lists:
       monitors: atomic
-    defaults: {pool: rbd, user: admin, keyring: /etc/ceph/keyring}
+    publishedDefaults: {pool: rbd, user: admin, keyring: /etc/ceph/keyring}
   ScaleIOPersistentVolumeSource:
-    defaults: {storageMode: ThinProvisioned, fsType: xfs}
+    publishedDefaults: {storageMode: ThinProvisioned, fsType: xfs}
   SecretReference: {atomic: true}

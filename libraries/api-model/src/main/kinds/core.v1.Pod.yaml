@@ -164,7 +164,7 @@ types:
   Probe:
     defaults: {timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3}
   ContainerPort:
-    defaults: {protocol: TCP}
+    publishedDefaults: {protocol: TCP}
     enums: {protocol: [SCTP, TCP, UDP]}
   SecurityContext:
     enums: {procMount: [Default, Unmasked]}
@@ -177,7 +177,7 @@ types:
   SeccompProfile:
     enums: {type: [Localhost, RuntimeDefault, Unconfined]}
   AzureDiskVolumeSource:
-    defaults: {cachingMode: ReadWrite, kind: Shared, fsType: ext4, readOnly: false}
+    publishedDefaults: {cachingMode: ReadWrite, kind: Shared, fsType: ext4, readOnly: false}
   CephFSVolumeSource:
     lists:
       monitors: atomic
@@ -200,7 +200,7 @@ types:
   ISCSIVolumeSource:
     lists:
       portals: atomic
-    defaults: {iscsiInterface: default}
+    publishedDefaults: {iscsiInterface: default}
   ProjectedVolumeSource:
     lists:
       sources: atomic
@@ -208,9 +208,9 @@ types:
   RBDVolumeSource:
     lists:
       monitors: atomic
-    defaults: {pool: rbd, user: admin, keyring: /etc/ceph/keyring}
+    publishedDefaults: {pool: rbd, user: admin, keyring: /etc/ceph/keyring}
   ScaleIOVolumeSource:
-    defaults: {storageMode: ThinProvisioned, fsType: xfs}
+    publishedDefaults: {storageMode: ThinProvisioned, fsType: xfs}
   SecretVolumeSource:
     lists:
       items: atomic
@@ -231,7 +231,7 @@ types:
     lists:
       command: atomic
   GRPCAction:
-    defaults: {service: ""}
+    publishedDefaults: {service: ""}
   HTTPGetAction:
     lists:
       httpHeaders: atomic

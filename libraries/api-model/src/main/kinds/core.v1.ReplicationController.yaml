@@ -25,7 +25,7 @@ selectableFields:
 types:
   ReplicationControllerSpec:
     maps: {selector: atomic}
-    defaults: {replicas: 1}
+    publishedDefaults: {replicas: 1}
   ReplicationControllerStatus:
     lists:
       conditions: {map: [type], merge: type}

@@ -43,7 +43,7 @@ types:
     lists:
       conditions: {map: [type], merge: type}
   ServicePort:
-    defaults: {protocol: TCP}
+    publishedDefaults: {protocol: TCP}
     enums: {protocol: [SCTP, TCP, UDP]}
   LoadBalancerStatus:
     lists:

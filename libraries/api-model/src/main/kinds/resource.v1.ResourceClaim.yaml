@@ -16,7 +16,7 @@ columns:
 - {name: Age, computed: age, description: Time since creation}
 types:
   DeviceToleration:
-    defaults: {operator: Equal}
+    publishedDefaults: {operator: Equal}
   ResourceClaimStatus:
     lists:
       devices: {map: [driver, device, pool, shareID]}

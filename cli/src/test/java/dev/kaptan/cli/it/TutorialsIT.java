@@ -95,6 +95,7 @@ class TutorialsIT {
                         "web: 2 replicas",
                         "web: 3 replicas",
                         "deployments.apps \"missing\" not found",
+                        "replaced: 4 replicas",
                         "Success");
     }
 

@@ -113,6 +113,20 @@ class DocumentsTest {
     }
 
     @Test
+    void servesTheDocumentsForGeneratorsWhereSpringUsersLook() {
+        var pods = "/api/v1/namespaces/{namespace}/pods";
+        var deployments = "/apis/apps/v1/namespaces/{namespace}/deployments";
+        assertThat(cluster.get("/v3/api-docs").path("paths").propertyNames())
+                .contains(pods, deployments);
+        assertThat(cluster.get("/v3/api-docs/apis/apps/v1").path("paths").propertyNames())
+                .contains(deployments)
+                .doesNotContain(pods);
+        for (var path : List.of("/v3", "/v3/other", "/v3/api-docs/apis/none/v1")) {
+            assertThat(cluster.failure(call("GET", path, "")).code()).as(path).isEqualTo(404);
+        }
+    }
+
+    @Test
     void servesTheSwaggerDocumentAsProtobufOnRequest() {
         for (String version : List.of("@v1.0", ".v1.0")) {
             String accept = "application/com.github.proto-openapi.spec.v2" + version + "+protobuf";

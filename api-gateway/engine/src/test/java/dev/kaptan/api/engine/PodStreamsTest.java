@@ -61,6 +61,13 @@ class PodStreamsTest {
     }
 
     @Test
+    void aLogIsServedAsThePlainTextThatOpenApiNames() {
+        bind("one");
+        assertThat(cluster.send(call("GET", PODS + "/one/log", "").accepting("text/plain")))
+                .isEqualTo(stream("GET", "/one/log"));
+    }
+
+    @Test
     void routesLogRequestsToTheNode() {
         bind("one");
         assertThat(stream("GET", "/one/log?follow=true&tailLines=5"))

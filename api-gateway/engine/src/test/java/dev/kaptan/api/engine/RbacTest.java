@@ -220,6 +220,14 @@ class RbacTest {
     }
 
     @Test
+    void onlyAuthenticatedUsersReadTheDocumentsForGenerators() {
+        for (var path : new String[] {"/v3/api-docs", "/v3/api-docs/apis/apps/v1"}) {
+            allows(JANE, "GET", path);
+            denies(User.of("system:anonymous", "system:unauthenticated"), "GET", path);
+        }
+    }
+
+    @Test
     void keepsDefaultRolesThatUsersExtended() {
         cluster.send(
                 call(

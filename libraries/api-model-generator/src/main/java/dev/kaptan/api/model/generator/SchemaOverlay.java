@@ -25,6 +25,9 @@ import java.util.Map;
  *   atomic: true
  *   keptWhenEmpty: [overhead]
  * </pre>
+ *
+ * <p>{@code publishedDefaults} are like {@code defaults}, but OpenAPI v3 shows them. They are those
+ * that upstream declares with {@code +default}.
  */
 final class SchemaOverlay {
 
@@ -46,6 +49,13 @@ final class SchemaOverlay {
         applySection(
                 overlay,
                 "defaults",
+                definition,
+                name,
+                (property, value) ->
+                        property.put("x-kaptan-unpublished-default", true).set("default", value));
+        applySection(
+                overlay,
+                "publishedDefaults",
                 definition,
                 name,
                 (property, value) -> property.set("default", value));

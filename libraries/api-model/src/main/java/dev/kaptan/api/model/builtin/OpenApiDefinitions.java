@@ -21,6 +21,9 @@ public final class OpenApiDefinitions {
 
     private static final ConcurrentHashMap<SchemaKey, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
+    /** Marks a property whose default upstream sets in code, and leaves out of its documents. */
+    private static final String UNPUBLISHED_DEFAULT = "x-kaptan-unpublished-default";
+
     private OpenApiDefinitions() {}
 
     /** Returns the schema of a definition such as {@code io.k8s.api.core.v1.PodSpec}. */
@@ -43,6 +46,12 @@ public final class OpenApiDefinitions {
     public static ObjectNode openApi(KubernetesRelease release, String name) {
         ObjectNode definition = definition(release, name);
         definition.remove(List.of(Schema.OMITTED_WHEN_EMPTY, Schema.ZERO_VALUES));
+        for (var each : definition.path("properties")) {
+            if (each instanceof ObjectNode property
+                    && property.remove(UNPUBLISHED_DEFAULT) != null) {
+                property.remove("default");
+            }
+        }
         return definition;
     }
 

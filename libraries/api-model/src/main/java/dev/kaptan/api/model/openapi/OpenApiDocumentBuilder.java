@@ -7,6 +7,8 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Kinds;
 import dev.kaptan.api.model.openapi.OpenApiOperation.GroupVersionKind;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.ObjectNode;
 
 import java.security.MessageDigest;
@@ -84,11 +86,26 @@ public final class OpenApiDocumentBuilder {
      * @throws IllegalArgumentException for any other path
      */
     public List<OpenApiFragment> v3(String path) {
+        return document(OpenApiDocumentFormat.V3_JSON, servedBelow(path));
+    }
+
+    /**
+     * Returns the OpenAPI v3 document for code generators.
+     *
+     * @param path one of {@link #v3Paths}, or null for all kinds
+     */
+    public List<OpenApiFragment> forGenerators(@Nullable String path) {
+        return document(
+                OpenApiDocumentFormat.V3_FOR_GENERATORS,
+                path == null ? kinds.all() : servedBelow(path));
+    }
+
+    private List<Kind> servedBelow(String path) {
         List<Kind> served = byV3Path.get(path);
         if (served == null) {
             throw new IllegalArgumentException("no kind is served below " + path);
         }
-        return document(OpenApiDocumentFormat.V3_JSON, served);
+        return served;
     }
 
     /** Returns whether {@code other} would build the same OpenAPI v3 document for this path. */

@@ -21,7 +21,9 @@ enum OpenApiDocumentFormat {
      * because protobuf parses concatenated messages as one merged message.
      */
     V2_PROTOBUF,
-    V3_JSON;
+    V3_JSON,
+    /** OpenAPI v3 in the {@link CodeGeneratorDialect}. */
+    V3_FOR_GENERATORS;
 
     private static final String SCHEMES =
             """
@@ -31,10 +33,14 @@ enum OpenApiDocumentFormat {
     private static final String SECURITY = "\"security\":[{\"BearerToken\":[]}]}";
     private static final String V2_END = "\"securityDefinitions\":" + SCHEMES + "," + SECURITY;
 
+    private boolean isV3() {
+        return this == V3_JSON || this == V3_FOR_GENERATORS;
+    }
+
     /** Returns the bytes before the first path. */
     byte[] start(String gitVersion) {
         ObjectNode header =
-                this == V3_JSON
+                isV3()
                         ? Json.object().put("openapi", "3.0.0")
                         : Json.object().put("swagger", "2.0");
         header.putObject("info").put("title", "Kubernetes").put("version", gitVersion);
@@ -51,10 +57,13 @@ enum OpenApiDocumentFormat {
     byte[] paths(List<PathItem> items) {
         ObjectNode paths = Json.object();
         for (PathItem item : items) {
-            if (this == V3_JSON) {
+            if (isV3()) {
                 OpenApiV3PathWriter.write(paths, item);
             } else {
                 OpenApiV2PathWriter.write(paths, item);
+            }
+            if (this == V3_FOR_GENERATORS) {
+                CodeGeneratorDialect.adapt(paths.path(item.path()), item);
             }
         }
         return section("paths", paths);
@@ -66,16 +75,23 @@ enum OpenApiDocumentFormat {
                 switch (this) {
                     case V2_JSON -> "},\"definitions\":{";
                     case V2_PROTOBUF -> "";
-                    case V3_JSON -> "},\"components\":{\"schemas\":{";
+                    case V3_JSON, V3_FOR_GENERATORS -> "},\"components\":{\"schemas\":{";
                 });
     }
 
     /** Encodes Swagger 2.0 definitions, keyed by name, as a fragment in this format. */
     byte[] definitions(Map<String, ObjectNode> definitions) {
         ObjectNode all = Json.object();
-        definitions.forEach((name, each) ->
-                all.set(name, this == V3_JSON ? OpenApiV3SchemaConverter.of(name, each) : each));
+        definitions.forEach((name, each) -> all.set(name, schema(name, each)));
         return section("definitions", all);
+    }
+
+    private ObjectNode schema(String name, ObjectNode definition) {
+        return switch (this) {
+            case V2_JSON, V2_PROTOBUF -> SchemaDefaults.pruned(definition);
+            case V3_JSON -> OpenApiV3SchemaConverter.of(name, definition);
+            case V3_FOR_GENERATORS -> CodeGeneratorDialect.schema(name, definition);
+        };
     }
 
     /** Reduces a CRD schema to what this format can express. */
@@ -88,8 +104,13 @@ enum OpenApiDocumentFormat {
         return switch (this) {
             case V2_JSON -> utf8("}," + V2_END);
             case V2_PROTOBUF -> OpenApiV2ProtobufEncoder.encode(Json.parse("{" + V2_END));
-            case V3_JSON -> utf8("},\"securitySchemes\":" + SCHEMES + "}," + SECURITY);
+            case V3_JSON -> v3End(SCHEMES);
+            case V3_FOR_GENERATORS -> v3End(CodeGeneratorDialect.SECURITY_SCHEMES);
         };
+    }
+
+    private static byte[] v3End(String schemes) {
+        return utf8("},\"securitySchemes\":" + schemes + "}," + SECURITY);
     }
 
     private byte[] section(String name, ObjectNode content) {

@@ -12,7 +12,7 @@ import java.util.function.Function;
 /** Builds the OpenAPI paths and operations of one kind. */
 final class OpenApiPathBuilder {
 
-    private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
+    static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
     private final Kind kind;
     private final Function<GroupVersionKind, String> definitions;

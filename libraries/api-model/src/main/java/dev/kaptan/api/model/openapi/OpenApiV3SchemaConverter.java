@@ -33,7 +33,7 @@ final class OpenApiV3SchemaConverter {
         return Json.object().put("type", name);
     }
 
-    private static ObjectNode convert(JsonNode source) {
+    static ObjectNode convert(JsonNode source) {
         ObjectNode schema = Json.object();
         for (Map.Entry<String, JsonNode> entry : source.properties()) {
             JsonNode value = entry.getValue();

@@ -38,6 +38,76 @@ class OpenApiDocumentBuilderTest {
         }
     }
 
+    /** These types have {@code +default} markers in Kubernetes 1.36. */
+    @Test
+    void onlyV3HasDefaultsAndOnlyThoseOfUpstream() {
+        var types = new HashSet<String>();
+        for (String path : documents.v3Paths()) {
+            types.addAll(
+                    withDefaults(
+                            FragmentJoiner.tree(documents.v3(path)).at("/components/schemas")));
+        }
+        assertThat(types)
+                .containsExactlyInAnyOrder(
+                        "AzureDiskVolumeSource",
+                        "ContainerPort",
+                        "DeviceToleration",
+                        "GRPCAction",
+                        "ISCSIPersistentVolumeSource",
+                        "ISCSIVolumeSource",
+                        "PodCertificateRequestSpec",
+                        "RBDPersistentVolumeSource",
+                        "RBDVolumeSource",
+                        "ReplicationControllerSpec",
+                        "ScaleIOPersistentVolumeSource",
+                        "ScaleIOVolumeSource",
+                        "ServicePort");
+        var v2 = FragmentJoiner.tree(documents.v2());
+        assertThat(withDefaults(v2.path("definitions"))).isEmpty();
+        assertThat(v2.toString()).doesNotContain("x-kaptan");
+    }
+
+    private static List<String> withDefaults(JsonNode schemas) {
+        return schemas.propertyStream()
+                .filter(each ->
+                        each.getValue()
+                                .path("properties")
+                                .valueStream()
+                                .anyMatch(field -> field.has("default")))
+                .map(each -> each.getKey().replaceAll(".*\\.", ""))
+                .toList();
+    }
+
+    @Test
+    void theDocumentForGeneratorsDescribesWhatIsSentAndReceived() {
+        var document = FragmentJoiner.tree(documents.forGenerators(null));
+        var schemas = document.at("/components/schemas");
+        var deployment =
+                document.path("paths")
+                        .path("/apis/apps/v1/namespaces/{namespace}/deployments/{name}");
+
+        assertThat(dangling(document, "/components/schemas/")).isEmpty();
+        assertThat(withDefaults(schemas)).isEmpty();
+        assertThat(
+                        schemas.path("io.k8s.api.core.v1.LimitRangeItem")
+                                .path("properties")
+                                .propertyNames())
+                .contains("default");
+        assertThat(schemas.path("io.k8s.apimachinery.pkg.util.intstr.IntOrString").propertyNames())
+                .containsExactly("description");
+        assertThat(schemas.path("io.k8s.apimachinery.pkg.apis.meta.v1.MicroTime").propertyNames())
+                .containsExactly("description", "type");
+        assertThat(deployment.at("/put/requestBody/content").propertyNames())
+                .containsExactly("application/json");
+        assertThat(deployment.at("/patch/requestBody/content").propertyNames())
+                .hasSize(4)
+                .startsWith("application/merge-patch+json");
+        assertThat(deployment.at("/delete/responses/200/content/application~1json/schema"))
+                .hasToString("{\"type\":\"object\"}");
+        assertThat(document.at("/components/securitySchemes/BearerToken/scheme").asString())
+                .isEqualTo("bearer");
+    }
+
     @Test
     void operationIdsAreUnique() {
         List<String> ids = new ArrayList<>();

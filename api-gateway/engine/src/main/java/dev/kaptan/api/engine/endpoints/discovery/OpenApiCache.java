@@ -43,7 +43,7 @@ final class OpenApiCache {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Builds the large v2 document on its own thread, so that v3 requests never wait for it. */
+    /** Builds the documents of all kinds on their own thread, so that the others never wait. */
     private static final Executor V2_BUILDER = builder("openapi-v2");
 
     private static final Executor V3_BUILDER = builder("openapi-v3");
@@ -122,11 +122,26 @@ final class OpenApiCache {
      * @throws ApiException NotFound if the path does not exist
      */
     HashedDocument v3(String path) {
+        requireServed(path);
+        return new HashedDocument(
+                encoded(path, V3_BUILDER, () -> documents.v3(path)).content(), v3Hash(path));
+    }
+
+    /** Returns the document for code generators that has all kinds. */
+    HashedDocument forGenerators() {
+        return encoded("generators", V2_BUILDER, () -> documents.forGenerators(null));
+    }
+
+    /** Like {@link #v3}, for code generators. */
+    HashedDocument forGenerators(String path) {
+        requireServed(path);
+        return encoded("generators " + path, V3_BUILDER, () -> documents.forGenerators(path));
+    }
+
+    private void requireServed(String path) {
         if (!v3Paths.contains(path)) {
             throw ApiException.unknownPath();
         }
-        return new HashedDocument(
-                encoded(path, V3_BUILDER, () -> documents.v3(path)).content(), v3Hash(path));
     }
 
     /** Hashes what a document is built from, so that the index need not build all documents. */

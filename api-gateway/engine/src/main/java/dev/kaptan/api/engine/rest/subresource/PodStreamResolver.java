@@ -3,7 +3,6 @@ package dev.kaptan.api.engine.rest.subresource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.engine.authorization.PermissionChecker;
-import dev.kaptan.api.engine.endpoints.output.OutputFormat;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse.NodeStream;
@@ -47,7 +46,7 @@ public final class PodStreamResolver {
     public ApiResponse log(ServedResource pods, ApiRequest request) {
         QueryParameters query = request.query();
         requireLogOptions(request.info().name(), query);
-        OutputFormat.negotiateObject(request);
+
         ObjectNode pod = pod(pods, request);
         String container = PodContainerResolver.choose(pod, query.first("container"));
         if (Json.text(pod, "spec", "nodeName").isEmpty()) {
