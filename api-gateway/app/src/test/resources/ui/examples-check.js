@@ -1,6 +1,6 @@
-// Sends every example of the common kinds, as Swagger UI prefills it, and reports what fails.
+// Sends every example and every operation of the first page, as Swagger UI prefills it, and reports what fails.
 async () => {
-  const { withExamples } = await import("/swagger-ui/document.js");
+  const { COMMON_APIS, commonKinds, withExamples } = await import("/swagger-ui/document.js");
   const { OBJECTS, READ_BEFORE_REPLACE } = await import("/swagger-ui/examples.js");
   const headers = { Authorization: `Bearer ${sessionStorage.getItem("kaptan.token")}` };
   const read = async url => (await fetch(url, { headers })).json();
@@ -24,8 +24,8 @@ async () => {
     if (!summary) {
       problems.push(`${operationId} has no summary`);
     }
-    if (action === "deletecollection" && parameters.some(each => each.example)) {
-      problems.push(`${operationId} is prefilled`);
+    if (action === "deletecollection" && !parameters.some(each => each.name === "fieldSelector" && each.example === "metadata.name=example")) {
+      problems.push(`${operationId} deletes more than the example`);
     }
     if (Object.values(requestBody?.content ?? {}).some(({ example }) => !example || JSON.stringify(example, null, 2).split("\n").length > 40)) {
       problems.push(`${operationId} has no short example`);
@@ -39,8 +39,9 @@ async () => {
     return `${path.replace(/\{(\w+)}/g, (_, name) => value(name))}?${new URLSearchParams([...query, ["fieldValidation", "Strict"]])}`;
   };
   const execute = async operation => {
-    for (const [type, { example }] of Object.entries(operation.requestBody.content)) {
-      const response = await fetch(urlOf(operation), { method: operation.method.toUpperCase(), headers: { ...headers, "Content-Type": type }, body: JSON.stringify(example) });
+    const [Accept] = Object.keys(operation.responses[200].content);
+    for (const [type, { example }] of Object.entries(operation.requestBody?.content ?? { "application/json": {} })) {
+      const response = await fetch(urlOf(operation), { method: operation.method.toUpperCase(), headers: { ...headers, Accept, "Content-Type": type }, body: JSON.stringify(example) });
       requests++;
       if (!response.ok) {
         problems.push(`${operation.operationId} ${type}: ${await response.text()}`);
@@ -74,6 +75,23 @@ async () => {
     }
     await Promise.all(deletion.map(each => remove(urlOf(each))));
     [create, ...subresources].forEach(each => executed.add(each.key));
+  }
+
+  // Every operation of the first page, each on a new object.
+  const firstPage = commonKinds(await Promise.all(COMMON_APIS.map(async api => withExamples(await read(`/openapi/v3/${api}`)))));
+  const shown = Object.entries(firstPage.paths).flatMap(([path, item]) => Object.entries(item).map(([method, operation]) => ({ ...operation, path, method })));
+  for (const { name } of firstPage.tags) {
+    const own = shown.filter(each => each.tags[0] === name);
+    const create = own.find(each => each.method === "post" && !each.path.includes("{name}"));
+    const object = urlOf(own.find(each => each.path === `${create.path}/{name}`));
+    for (const operation of own.filter(each => each !== create)) {
+      await execute(create);
+      await execute(operation);
+      await remove(object);
+    }
+  }
+  if (!shown.some(each => each.path.endsWith("/log"))) {
+    problems.push("the first page has no log");
   }
   problems.push(...Object.keys(OBJECTS).filter(key => !executed.has(key)).map(key => `${key} was not sent`));
   return `${requests} requests, ${problems.join("\n") || "no problems"}`;

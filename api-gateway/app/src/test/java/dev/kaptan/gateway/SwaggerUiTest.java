@@ -61,6 +61,9 @@ class SwaggerUiTest {
             browser.type("#token", "wrong");
             browser.click("#sign-in button");
             browser.awaitText("#message", "401: Unauthorized");
+            browser.type("#token", "şifre");
+            browser.click("#sign-in button");
+            browser.awaitText("#message", "only ASCII characters");
             browser.type("#token", "root-token");
             browser.click("#sign-in button");
             browser.awaitText("#user", "root");
@@ -113,6 +116,18 @@ class SwaggerUiTest {
             openDeployment(browser, "delete");
             execute(browser, "200");
             assertThat(gateway.get(gateway.admin(), DEPLOYMENT).statusCode()).isEqualTo(404);
+        });
+    }
+
+    @Test
+    @Tag("nightly")
+    void aUsedLinkLeavesTheUserSignedIn() throws Exception {
+        inBrowser(browser -> {
+            signIn(browser);
+            browser.open(gateway.uri("/swagger-ui/#code=used"));
+            browser.awaitText("#message", "You are still signed in.");
+            browser.awaitText("#user", "root");
+            browser.awaitText("#swagger-ui", "Common kinds");
         });
     }
 

@@ -16,6 +16,9 @@ const COMMON_KINDS = [
   "HorizontalPodAutoscaler", "NetworkPolicy", "ServiceAccount", "Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding", "Node", "Event",
 ];
 
+/** The subresources of the first page. The others are for controllers, or need a client that streams. */
+const COMMON_SUBRESOURCES = [undefined, "/eviction", "/log", "/scale", "/token"];
+
 export const COMMON_APIS = ["api/v1", "apis/apps/v1", "apis/batch/v1", "apis/autoscaling/v2", "apis/networking.k8s.io/v1", "apis/rbac.authorization.k8s.io/v1"];
 
 const INTRODUCTION = "Open a kind, then an operation, and press **Execute**. The examples create and change objects named `example` in the namespace `default`.";
@@ -63,7 +66,10 @@ const exampleOf = ({ group, version, kind }) => {
   return { common: Boolean(fields), object: { apiVersion, kind, metadata: { name: NAME }, ...fields } };
 };
 
-const prefill = (parameters = []) => parameters.map(each => (each.name in PARAMETERS ? { ...each, example: PARAMETERS[each.name] } : each));
+const prefill = (parameters, values) => parameters.map(each => (each.name in values ? { ...each, example: values[each.name] } : each));
+
+/** Whether a PUT needs fields that the server has set, so that it must start from the stored object. */
+const needsStoredObject = (method, operation) => method === "put" && (!exampleOf(operation[KIND]).common || READ_BEFORE_REPLACE.includes(operation[KIND].kind));
 
 const addBodies = (method, operation) => {
   const { content } = operation.requestBody;
@@ -72,7 +78,7 @@ const addBodies = (method, operation) => {
     const examples = Object.entries(patches(object)).filter(([type]) => type in content);
     return Object.fromEntries(examples.map(([type, example]) => [type, { ...content[type], example }]));
   }
-  if (method === "put" && (!common || READ_BEFORE_REPLACE.includes(object.kind))) {
+  if (needsStoredObject(method, operation)) {
     operation.description = READ_FIRST;
   } else if (method === "post" && !common) {
     operation.description = "Complete the example with the fields of the schema.";
@@ -88,7 +94,7 @@ const describe = (method, operation, shared) => {
   delete operation.description;
   const parameters = [...shared, ...(operation.parameters ?? [])];
   // One click must not delete all objects of a namespace.
-  operation.parameters = operation[ACTION] === "deletecollection" ? parameters : prefill(parameters);
+  operation.parameters = prefill(parameters, operation[ACTION] === "deletecollection" ? { ...PARAMETERS, fieldSelector: `metadata.name=${NAME}` } : PARAMETERS);
   if (operation.requestBody && operation[KIND]) {
     operation.requestBody.content = addBodies(method, operation);
   }
@@ -112,18 +118,18 @@ export const withExamples = (document, title) => {
   return document;
 };
 
-/** Merges documents of `withExamples`, without the rarer kinds, deprecated watch paths and proxies. */
+/** Merges documents of `withExamples`, with only those operations of the common kinds that work as they are prefilled. */
 export const commonKinds = documents => {
   const paths = {};
   for (const { path, method, operation, subresource } of documents.flatMap(operationsOf)) {
-    if (COMMON_KINDS.includes(operation.tags[0]) && !operation.deprecated && operation[ACTION] !== "connect" && subresource !== "/status") {
+    if (COMMON_KINDS.includes(operation.tags[0]) && !operation.deprecated && COMMON_SUBRESOURCES.includes(subresource) && !needsStoredObject(method, operation)) {
       (paths[path] ??= {})[method] = operation;
     }
   }
   const tags = documents.flatMap(each => each.tags);
   return {
     ...documents[0],
-    info: { ...documents[0].info, title: "Common kinds", description: `${INTRODUCTION} The sidebar has all other kinds, including custom resources.` },
+    info: { ...documents[0].info, title: "Common kinds", description: `${INTRODUCTION} The sidebar has all other operations and kinds, including custom resources.` },
     tags: COMMON_KINDS.flatMap(kind => tags.find(tag => tag.name === kind) ?? []),
     paths,
     components: { ...documents[0].components, schemas: Object.assign({}, ...documents.map(each => each.components?.schemas)) },

@@ -14,7 +14,9 @@ const binding = kind => ({
 /** The fields of each common kind besides its type and name, by API version and kind. */
 export const OBJECTS = {
   "v1/ConfigMap": { data: { greeting: "Hello" } },
+  "v1/Event": { involvedObject: { apiVersion: "v1", kind: "Pod", name: NAME, namespace: "default" }, type: "Normal", reason: "Example", message: "Hello" },
   "v1/Namespace": {},
+  "v1/Node": { spec: { unschedulable: true } },
   "v1/PersistentVolumeClaim": { spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } } },
   "v1/Pod": { spec: web },
   "v1/Secret": { stringData: { password: "change me" } },

@@ -135,15 +135,18 @@ const showUser = async () => {
   Object.assign(element("user"), { textContent: username, title: groups.join(", ") });
 };
 
-/** Exchanges the single-use code of a sign-in link for a token. */
+/** Exchanges the single-use code of a sign-in link for a token. A used link leaves the current token. */
 const redeemCode = async code => {
   history.replaceState(null, "", location.pathname);
   const response = await fetch("/ui/session", { method: "POST", headers: { Authorization: `Bearer ${code}` } });
   const body = await response.json();
-  if (!response.ok) {
+  if (response.ok) {
+    token.set(body.token);
+  } else if (token.get()) {
+    showMessage(`${body.message} You are still signed in.`);
+  } else {
     throw new Error(body.message);
   }
-  token.set(body.token);
 };
 
 /** A client certificate, or a server with public documents, needs no token. */
@@ -176,8 +179,14 @@ element("sign-out").addEventListener("click", () => logOut().then(leaving => lea
 
 element("sign-in").addEventListener("submit", event => {
   event.preventDefault();
-  token.set(element("token").value.trim());
+  const entered = element("token").value.trim();
   element("token").value = "";
+  // A browser refuses to send most other letters in a header.
+  if (/[^ -~]/.test(entered)) {
+    showMessage("A token has only ASCII characters. Copy it again.");
+    return;
+  }
+  token.set(entered);
   signIn();
 });
 
