@@ -25,6 +25,7 @@ final class CodeGeneratorDialect {
     static ObjectNode schema(String name, ObjectNode definition) {
         ObjectNode schema = OpenApiV3SchemaConverter.convert(SchemaDefaults.pruned(definition));
         if (Json.text(schema, "format").equals("int-or-string")) {
+            // From oneOf, the templates for Spring make an empty class.
             schema.remove(List.of("type", "format"));
         } else if (name.equals(OpenApiPathBuilder.META + "MicroTime")) {
             // The server requires six digits of a second, and a date's formatter omits zeros.
@@ -35,6 +36,9 @@ final class CodeGeneratorDialect {
 
     /** Changes the operations of a path that {@link OpenApiV3PathWriter} has written. */
     static void adapt(JsonNode path, PathItem item) {
+        // The generator warns about each of these, because no parameter is an array.
+        path.findParents("uniqueItems")
+                .forEach(schema -> ((ObjectNode) schema).remove("uniqueItems"));
         for (OpenApiOperation operation : item.operations()) {
             JsonNode json = path.path(operation.method());
             if (json.at("/requestBody/content") instanceof ObjectNode content) {

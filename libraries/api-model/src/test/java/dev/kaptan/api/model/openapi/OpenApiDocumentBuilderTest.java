@@ -88,6 +88,7 @@ class OpenApiDocumentBuilderTest {
 
         assertThat(dangling(document, "/components/schemas/")).isEmpty();
         assertThat(withDefaults(schemas)).isEmpty();
+        assertThat(deployment.findValues("uniqueItems")).isEmpty();
         assertThat(
                         schemas.path("io.k8s.api.core.v1.LimitRangeItem")
                                 .path("properties")
