@@ -32,6 +32,17 @@
     <dependency>
       <groupId>dev.kaptan</groupId>
       <artifactId>kaptan-spring-boot-starter</artifactId>
+      <!-- A cluster in memory needs neither store. -->
+      <exclusions>
+        <exclusion>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-cluster-store</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>dev.kaptan</groupId>
+          <artifactId>kaptan-state-postgresql</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -14,8 +14,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.util.ClassUtils;
 
 import java.io.File;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -26,6 +28,14 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreSelector.class);
     private static final int JAVA_OF_THE_STORE = 25;
+
+    /** What an application may exclude if its cluster is in memory, and a class of each. */
+    private static final Map<String, String> STORE_ARTIFACTS =
+            Map.of(
+                    "kaptan-cluster-store",
+                    "dev.kaptan.store.PersistentStores",
+                    "kaptan-state-postgresql",
+                    "dev.kaptan.state.postgres.PostgresEngine");
 
     /**
      * @throws IllegalArgumentException if the chosen store cannot be used
@@ -41,10 +51,19 @@ record StoreSelector(KaptanClusterProperties properties, ObjectProvider<DataSour
                     "a cluster that keeps its objects needs Java %d, and this is Java %d: upgrade, or set kaptan.cluster.store=memory"
                             .formatted(JAVA_OF_THE_STORE, Runtime.version().feature()));
         }
+        STORE_ARTIFACTS.forEach(StoreSelector::requireArtifact);
         if (store == Store.DIRECTORY) {
             useDirectory(builder);
         } else {
             useDatabase(builder);
+        }
+    }
+
+    private static void requireArtifact(String artifact, String type) {
+        if (!ClassUtils.isPresent(type, StoreSelector.class.getClassLoader())) {
+            throw new IllegalArgumentException(
+                    "a cluster that keeps its objects needs dev.kaptan:%s: remove its exclusion, or set kaptan.cluster.store=memory"
+                            .formatted(artifact));
         }
     }
 

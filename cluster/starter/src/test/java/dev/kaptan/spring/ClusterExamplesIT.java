@@ -38,6 +38,19 @@ class ClusterExamplesIT {
         build("spring-application", 1, Path.of(System.getProperty("java.home")));
     }
 
+    @Test
+    @Tag("nightly")
+    void anApplicationInMemoryRunsWithoutTheLibrariesOfTheStores() throws Exception {
+        FileSystemUtils.copyRecursively(Path.of("../examples/admission-plugin"), project);
+
+        assertThat(
+                        new ExampleProject(project)
+                                .test(Path.of(System.getProperty("java.home")), "dependency:list"))
+                .contains("BUILD SUCCESS", "dev.kaptan:kaptan-cluster:jar")
+                .doesNotContain(
+                        "org.apache.ratis:", "io.grpc:", "io.netty:", "org.springframework.data:");
+    }
+
     private void build(String name, int tests, Path java) throws Exception {
         FileSystemUtils.copyRecursively(Path.of("../examples", name), project);
         var code = new ArrayList<String>();
