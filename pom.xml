@@ -133,6 +133,8 @@
     <!-- The phase of what only those tiers need: the archives, and the artifacts for the example projects. -->
     <kaptan.archive.phase>none</kaptan.archive.phase>
     <kaptan.examples.phase>none</kaptan.examples.phase>
+    <!-- The phase of the sources and the Javadoc. The launcher's build ends before it. -->
+    <kaptan.sources.phase>verify</kaptan.sources.phase>
     <!-- A test's output is in target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
@@ -706,9 +708,36 @@
         <kaptan.its.only/>
       </properties>
     </profile>
+    <!-- The documented local installation has the sources and the Javadoc of the public API. -->
+    <profile>
+      <id>public-sources</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/baseline/public-api.jar</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What Maven Central requires: docs/how-to/release.md. -->
     <profile>
       <id>release</id>
+      <properties>
+        <kaptan.sources.phase>package</kaptan.sources.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -753,33 +782,10 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
-            <configuration>
-              <!-- No test builds the Javadoc, so a stale link must not stop the release of qualified sources. -->
-              <doclint>none</doclint>
-              <quiet>true</quiet>
-            </configuration>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -865,6 +871,39 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <phase>${kaptan.sources.phase}</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.11.2</version>
+          <configuration>
+            <!-- A stale link must not stop an installation, or the release of qualified sources. -->
+            <doclint>none</doclint>
+            <quiet>true</quiet>
+          </configuration>
+          <executions>
+            <execution>
+              <id>javadoc</id>
+              <phase>${kaptan.sources.phase}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <!-- Fails on an incompatible change of the public API. docs/how-to/release.md says how to accept one. -->
         <plugin>

@@ -155,9 +155,14 @@
   </build>
 
   <profiles>
-    <!-- Maven Central requires sources and Javadoc. This module has no code, so it uses the API's. -->
+    <!-- The sources and the Javadoc, also of a local installation. This module has no code, so it uses the API's. -->
     <profile>
       <id>release</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
@@ -166,6 +171,7 @@
             <executions>
               <execution>
                 <id>sources</id>
+                <phase>${kaptan.sources.phase}</phase>
                 <goals>
                   <goal>jar</goal>
                 </goals>
@@ -176,6 +182,7 @@
               </execution>
               <execution>
                 <id>javadoc</id>
+                <phase>${kaptan.sources.phase}</phase>
                 <goals>
                   <goal>jar</goal>
                 </goals>

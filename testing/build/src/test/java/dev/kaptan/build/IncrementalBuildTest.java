@@ -39,6 +39,22 @@ class IncrementalBuildTest {
         assertThat(checkout.run(BUILD + " -Danalysis.skip")).doesNotContain("Compiling");
     }
 
+    /** The documented installation, up to the phase that would write to the local repository. */
+    @Test
+    void anInstallationHasSourcesAndJavadocAndTheLaunchersBuildHasNone() throws Exception {
+        var build = "mvn -B -pl libraries/faults -am -Dmaven.test.skip ";
+        assertThat(checkout.run(build + "-q package; ls libraries/faults/target"))
+                .doesNotContain("-sources.jar", "-javadoc.jar");
+
+        checkout.run(build + "verify");
+
+        assertThat(
+                        checkout.run(
+                                "for jar in libraries/faults/target/*-{sources,javadoc}.jar; do"
+                                        + " unzip -l $jar; done"))
+                .contains("dev/kaptan/fault/Fault.java", "dev/kaptan/fault/Fault.html");
+    }
+
     @Test
     void aNullErrorIsFoundAfterABuildWithoutAnalysis() throws Exception {
         var verify = "mvn -B -pl libraries/faults compile";
