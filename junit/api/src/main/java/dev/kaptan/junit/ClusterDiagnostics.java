@@ -3,6 +3,8 @@ package dev.kaptan.junit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A suppressed exception that adds the cluster's state and timeline to a test failure. */
 final class ClusterDiagnostics extends RuntimeException {
@@ -27,20 +29,36 @@ final class ClusterDiagnostics extends RuntimeException {
                 "%s\ntimeline (%s):\n%s"
                         .formatted(
                                 report,
-                                write(test, cluster.backend.timelineHtml(from, test)),
+                                write(test, ".html", cluster.backend.timelineHtml(from, test)),
                                 cluster.backend.timelineText(from, MAX_ENTRIES)));
     }
 
-    private static String write(String test, String html) {
+    /**
+     * Returns a name such as {@code WebTest.scales}, with the number of a repeated or dynamic test.
+     */
+    static String nameOf(String className, String method, String uniqueId) {
+        var numbers =
+                Pattern.compile(":#(\\d+)]")
+                        .matcher(uniqueId)
+                        .results()
+                        .map(each -> "." + each.group(1));
+        return className.replaceAll(".*\\.", "").replace('$', '.')
+                + "."
+                + method
+                + numbers.collect(Collectors.joining());
+    }
+
+    /** Writes a file of a test, and returns its URI or why it cannot be written. */
+    static String write(String test, String extension, String content) {
         var name = test.replaceAll("[^\\w.-]+", "-");
         var file =
                 directory()
                         .resolve(
                                 name.substring(Math.max(0, name.length() - MAX_FILE_NAME_LENGTH))
-                                        + ".html");
+                                        + extension);
         try {
             Files.createDirectories(directory());
-            return Files.writeString(file, html).toUri().toString();
+            return Files.writeString(file, content).toUri().toString();
         } catch (IOException e) {
             return "cannot write " + file + "; set the system property " + DIRECTORY;
         }

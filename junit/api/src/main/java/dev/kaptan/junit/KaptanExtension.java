@@ -16,8 +16,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.opentest4j.TestAbortedException;
 
 import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -154,23 +152,15 @@ final class KaptanExtension
         }
     }
 
-    /**
-     * Returns a name such as {@code WebTest.scales}, with the number of a repeated or dynamic test.
-     */
     private static String nameOf(ExtensionContext context) {
         var owner = context;
         while (owner.getTestMethod().isEmpty()) {
             owner = owner.getParent().orElseThrow();
         }
-        var numbers =
-                Pattern.compile(":#(\\d+)]")
-                        .matcher(context.getUniqueId())
-                        .results()
-                        .map(each -> "." + each.group(1));
-        return owner.getRequiredTestClass().getName().replaceAll(".*\\.", "").replace('$', '.')
-                + "."
-                + owner.getRequiredTestMethod().getName()
-                + numbers.collect(Collectors.joining());
+        return ClusterDiagnostics.nameOf(
+                owner.getRequiredTestClass().getName(),
+                owner.getRequiredTestMethod().getName(),
+                context.getUniqueId());
     }
 
     @Override

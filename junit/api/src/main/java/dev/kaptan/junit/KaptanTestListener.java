@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Redirects and releases clients where JUnit calls no extension: before and after a run, for
  * explorations, and for {@link KaptanTest} classes that are skipped or cannot be instantiated.
- * JUnit registers it by itself.
+ * Under Gradle it also prints failure reports. JUnit registers it by itself.
  */
 public final class KaptanTestListener implements TestExecutionListener {
 
@@ -87,6 +87,9 @@ public final class KaptanTestListener implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (ClusterDiagnostics.isGradle()) {
+            result.getThrowable().ifPresent(failure -> GradleConsole.report(test, failure));
+        }
         var finished = testClass(test);
         if (finished != null
                 && (AnnotationSupport.isAnnotated(finished, KaptanTest.class)

@@ -58,6 +58,57 @@ class ExampleProjectsIT {
         assertTestsPass(25, 2, "-Dclient.version=24.0.0");
     }
 
+    @Test
+    @Tag("nightly")
+    void gradleShowsTheHeadOfAFailureReport(@TempDir Path tools) throws Exception {
+        PathUtils.copyDirectory(EXAMPLES.resolve("gradle"), project);
+        var example = new ExampleProject(project);
+        assertThat(example.testWithGradle(tools))
+                .contains("BUILD SUCCESSFUL")
+                .doesNotContain("The whole report");
+        assertThat(project.resolve("build/test-results/test/TEST-com.example.WebTest.xml"))
+                .content()
+                .contains("tests=\"1\" skipped=\"0\" failures=\"0\"");
+
+        var test = project.resolve("src/test/java/com/example/WebTest.java");
+        Files.writeString(test, Files.readString(test).replace("assertEquals(3", "assertEquals(4"));
+        var report = project.toRealPath().resolve("build/kaptan/WebTest.runsThreePods.txt");
+
+        assertThat(example.testWithGradle(tools))
+                .containsSubsequence(
+                        "WebTest.runsThreePods failed: ",
+                        "expected: <4> but was: <3>",
+                        "Deployment web",
+                        "The whole report: " + report.toUri())
+                .contains("BUILD FAILED");
+        assertThat(report)
+                .content()
+                .contains("Deployment web", "deployment-controller: create ReplicaSet");
+    }
+
+    /** The SDK's extension keeps its CRDs in static fields, so its classes cannot overlap. */
+    @Test
+    @Tag("nightly")
+    void isolatedClassesOfTheOperatorSdkPassAmongParallelOnes() throws Exception {
+        PathUtils.copyDirectory(EXAMPLES.resolve("java-operator-sdk"), project);
+        var tests = project.resolve("src/test/java/com/example");
+        Files.writeString(
+                tests.resolve("LocallyRunCopyTest.java"),
+                Files.readString(tests.resolve("LocallyRunOperatorTest.java"))
+                        .replace("LocallyRunOperatorTest", "LocallyRunCopyTest"));
+        var resources = Files.createDirectories(project.resolve("src/test/resources"));
+        Files.writeString(
+                resources.resolve("junit-platform.properties"),
+                """
+                junit.jupiter.execution.parallel.enabled=true
+                junit.jupiter.execution.parallel.mode.classes.default=concurrent
+                junit.jupiter.execution.parallel.config.strategy=fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism=3
+                """);
+
+        assertTestsPass(21, 3, "-Dtest=LocallyRun*,GreetingApplicationTest");
+    }
+
     private void assertTestsPass(int java, int tests, String option) throws Exception {
         assertThat(mavenTest(java, option))
                 .contains(

@@ -57,6 +57,7 @@ class DurableFilesRuleTest {
                     entry("LogRotator", LOG),
                     entry("ClusterDiagnostics", LOG),
                     entry("ClusterDump", LOG),
+                    entry("GradleConsole", "writes to standard error"),
                     entry("TarArchives", LOG),
                     entry("CommandErrors", SCRATCH),
                     entry("ContainerCluster", SCRATCH),
