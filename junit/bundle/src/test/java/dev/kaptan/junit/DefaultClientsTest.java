@@ -61,7 +61,10 @@ class DefaultClientsTest {
             try (var other = Kaptan.start();
                     var parallel = DefaultClientConfig.attach(other)) {
                 assertThatThrownBy(() -> STATIC.pods().list())
-                        .hasMessageContaining("2 test clusters are running in parallel");
+                        .hasMessageContainingAll(
+                                "2 test clusters are running in parallel",
+                                "@Isolated",
+                                "maxParallelForks");
             }
         }
     }

@@ -11,9 +11,11 @@ import io.javaoperatorsdk.operator.junit.LocallyRunOperatorExtension;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** A test that was written for a real cluster. Only the annotation is new. */
+/** A test that was written for a real cluster. Only the annotations are new. */
 @KaptanTest
+@Isolated // needed only if classes run in parallel
 class LocallyRunOperatorTest {
 
     @RegisterExtension

@@ -78,7 +78,9 @@ final class DefaultClientRouter implements RequestHandler {
         if (clusters.size() > 1) {
             throw rejection(
                     clusters.size()
-                            + " test clusters are running in parallel. Use the injected client");
+                            + " test clusters are running in parallel. Annotate the test class with"
+                            + " JUnit's @Isolated, or run classes in parallel JVMs instead of"
+                            + " threads (Maven's forkCount, Gradle's maxParallelForks)");
         }
         return clusters.isEmpty() ? standIn().handler(APPLICATION) : clusters.getFirst();
     }
