@@ -119,6 +119,7 @@ public final class NodeAgent implements AutoCloseable {
                         base.threads,
                         context.clock());
         cleanups.add(api::cancelCopies);
+        cleanups.add(api::hangUpTerminals);
     }
 
     /** Wires an agent, which runs once its {@link #loop} is started. */

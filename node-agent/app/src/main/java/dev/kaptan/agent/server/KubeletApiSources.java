@@ -4,6 +4,7 @@ import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.config.AgentSettings;
 import dev.kaptan.agent.copy.ContainerPauser;
+import dev.kaptan.agent.remotecommand.RemoteCommandSession;
 import dev.kaptan.agent.stats.VolumeStatsCache;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.DelegatedAuthorizer;
@@ -15,6 +16,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 
 /** What the kubelet API serves. */
@@ -28,6 +31,9 @@ public final class KubeletApiSources {
     final ExecutorService threads;
     final StatsEndpoint stats;
     final VolumeProvisioner volumes;
+
+    /** The commands that must end with their clients, until they have. */
+    final Set<RemoteCommandSession> terminals = ConcurrentHashMap.newKeySet();
 
     public KubeletApiSources(
             AgentSettings settings,
@@ -59,6 +65,11 @@ public final class KubeletApiSources {
     /** Cancels the copies of volumes that are under way. */
     public void cancelCopies() {
         volumes.cancelCopies();
+    }
+
+    /** Terminates the commands of terminals, which would outlive this agent. */
+    public void hangUpTerminals() {
+        terminals.forEach(RemoteCommandSession::hangUp);
     }
 
     InProcessEndpoint.Response summary() {

@@ -69,7 +69,8 @@ public final class KubeletServlet extends HttpServlet {
                                 sources.runtime::logFile));
         pods = new PodsEndpoint(sources.pods, sources.view);
         spdy = new SpdyEndpoint(targets, sources.runtime, sources.threads);
-        webSockets = new WebSocketEndpoint(targets, sources.runtime, sources.threads);
+        webSockets =
+                new WebSocketEndpoint(targets, sources.runtime, sources.threads, sources.terminals);
     }
 
     @Override

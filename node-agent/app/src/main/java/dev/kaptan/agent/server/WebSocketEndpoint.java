@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 
@@ -32,9 +33,14 @@ final class WebSocketEndpoint {
     private final ContainerResolver targets;
     private final ContainerRuntime runtime;
     private final ExecutorService threads;
+    private final Set<RemoteCommandSession> terminals;
 
     WebSocketEndpoint(
-            ContainerResolver targets, ContainerRuntime runtime, ExecutorService threads) {
+            ContainerResolver targets,
+            ContainerRuntime runtime,
+            ExecutorService threads,
+            Set<RemoteCommandSession> terminals) {
+        this.terminals = terminals;
         this.targets = targets;
         this.runtime = runtime;
         this.threads = threads;
@@ -55,6 +61,9 @@ final class WebSocketEndpoint {
             return null;
         }
         var remote = new RemoteCommandSession(session, channels, threads);
+        if (request.hangUp()) {
+            terminals.add(remote);
+        }
         threads.execute(() -> {
             try {
                 remote.run();
@@ -67,7 +76,10 @@ final class WebSocketEndpoint {
                 () -> {
                     remote.close();
                     if (request.hangUp()) {
-                        threads.execute(remote::hangUp);
+                        threads.execute(() -> {
+                            remote.hangUp();
+                            terminals.remove(remote);
+                        });
                     }
                 });
     }
