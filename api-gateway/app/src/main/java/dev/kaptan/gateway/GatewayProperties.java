@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
  * @param listen the address of the HTTPS server; port 0 picks a free port
  * @param storeIdFile the file in which the gateway remembers its store, so that it refuses an empty
  *     or another one after a restart
+ * @param uiLoginsFile the file from which open pages of the web UI resume the logins of one-time
+ *     links after a restart. If absent, a restart ends those logins
  * @param encryptionProviderConfig upstream's {@code EncryptionConfiguration} file, shared by all
  *     gateways that use the same store and reloaded at runtime. If absent, objects are stored
  *     unencrypted
@@ -68,6 +70,7 @@ public record GatewayProperties(
         @Nullable FrontProxy frontProxy,
         @Nullable Path encryptionProviderConfig,
         @Nullable Path storeIdFile,
+        @Nullable Path uiLoginsFile,
         @Nullable Audit audit,
         @Nullable Path authenticationConfig,
         @Nullable Oidc oidc,

@@ -26,6 +26,7 @@ import dev.kaptan.plugin.authentication.TokenAuthenticator;
 import dev.kaptan.plugin.spring.AuthenticationProviderAdapter;
 import dev.kaptan.plugin.spring.SpringSecurityAuthorizer;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.Sha256;
 
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -68,14 +70,26 @@ final class GatewaySecurity {
 
     /** Loads the TLS files, and revokes all web UI sessions when the client CAs change. */
     ServerTlsMaterial serverTls() {
-        return ServerTlsMaterial.of(
-                properties.tls(),
-                files,
-                usable -> {
-                    if (usable) {
-                        sessions.revokeAll();
-                    }
-                });
+        var tls =
+                ServerTlsMaterial.of(
+                        properties.tls(),
+                        files,
+                        usable -> {
+                            if (usable) {
+                                sessions.revokeAll();
+                            }
+                        });
+        var logins = properties.uiLoginsFile();
+        if (logins != null) {
+            sessions.keepIn(logins, () -> loginScope(tls));
+        }
+        return tls;
+    }
+
+    private String loginScope(ServerTlsMaterial tls) {
+        return tls.clientAuthorities().get().stream()
+                .map(authority -> Sha256.hex(authority.getSignature()))
+                .collect(Collectors.joining(" ", properties.listen() + " ", ""));
     }
 
     /** Creates all token authenticators except the one for ServiceAccount tokens. */

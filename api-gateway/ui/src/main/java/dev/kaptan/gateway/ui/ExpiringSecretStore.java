@@ -41,7 +41,7 @@ final class ExpiringSecretStore {
     }
 
     /**
-     * Issues a secret that expires no later than the user's certificate.
+     * Issues a secret that expires no later than the user's login.
      *
      * @throws ApiException if too many secrets are valid at once
      */
@@ -55,7 +55,7 @@ final class ExpiringSecretStore {
         var bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         var secret = prefix + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        long until = Math.min(now + ttl.toMillis(), sessionUser.certificateExpiry().toEpochMilli());
+        long until = Math.min(now + ttl.toMillis(), sessionUser.expiry().toEpochMilli());
         valid.put(hash(secret), new IssuedSecret(sessionUser, until));
         return secret;
     }
@@ -73,6 +73,10 @@ final class ExpiringSecretStore {
         return ifValid(valid.remove(hash(secret)));
     }
 
+    void revoke(String login) {
+        valid.values().removeIf(issuedSecret -> issuedSecret.sessionUser.login().equals(login));
+    }
+
     void clear() {
         valid.clear();
     }
@@ -83,7 +87,7 @@ final class ExpiringSecretStore {
                 : issuedSecret.sessionUser;
     }
 
-    private static String hash(String secret) {
+    static String hash(String secret) {
         return Base64.getEncoder().encodeToString(Sha256.of(secret));
     }
 }

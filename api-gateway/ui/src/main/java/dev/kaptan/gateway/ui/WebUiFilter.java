@@ -12,15 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
  * Serves the cluster web UI below {@value #PATH}. Its files are public, and all its data comes from
  * the API with its user's credentials.
  *
- * <p>{@value #SESSION_PATH} exchanges a login code for a bearer token (POST) and revokes such a
- * token (DELETE). The {@code Authorization} header carries the code or token. No cookies are used,
- * so other sites cannot act on a user's behalf.
+ * <p>{@value #SESSION_PATH} exchanges a login code for a bearer token (POST), returns the token's
+ * key and drafts (GET), saves drafts (PATCH), resumes a login after a restart (PUT) and revokes it
+ * (DELETE). The {@code Authorization} header carries the code or token. No cookies are used, so
+ * other sites cannot act on a user's behalf.
  */
 public final class WebUiFilter implements RequestFilter {
 
@@ -90,12 +92,30 @@ public final class WebUiFilter implements RequestFilter {
                     DocumentResponseWriter.write(
                             SecretResponse.of("token", sessions.redeemCode(bearer(exchange))),
                             exchange);
+            case "GET" ->
+                    DocumentResponseWriter.write(
+                            SecretResponse.of(sessions.describe(bearer(exchange))), exchange);
+            case "PATCH" -> exchangeSealed(exchange, sessions::saveDrafts);
+            case "PUT" -> exchangeSealed(exchange, sessions::resume);
             case "DELETE" -> {
                 sessions.revoke(bearer(exchange));
                 exchange.setStatus(HttpURLConnection.HTTP_NO_CONTENT);
             }
             default -> throw ApiException.methodNotAllowed();
         }
+    }
+
+    private void exchangeSealed(Exchange exchange, BiFunction<String, byte[], byte[]> operation)
+            throws IOException {
+        var token = bearer(exchange);
+        sessions.requireResumable(token); // anonymous clients must not make the server read a body
+        var request = exchange.in().readNBytes(Drafts.MAX_BYTES + 1);
+        if (request.length > Drafts.MAX_BYTES) {
+            throw ApiException.requestEntityTooLarge(Drafts.MAX_BYTES);
+        }
+        DocumentResponseWriter.write(
+                SecretResponse.of("application/octet-stream", operation.apply(token, request)),
+                exchange);
     }
 
     private static String bearer(Exchange exchange) {

@@ -202,6 +202,10 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
                             .set(
                                     GatewayProperties::storeIdFile,
                                     new DataDirectoryLayout(options.dataDirectory()).storeId())
+                            .set(
+                                    GatewayProperties::uiLoginsFile,
+                                    new DataDirectoryLayout(options.dataDirectory())
+                                            .uiLogins(NodeContainerEnvironment.ownsLocalhost()))
                             .set(GatewayProperties::encryptionProviderConfig, pki.encryptionKeys())
                             .set(
                                     GatewayProperties::tls,

@@ -261,6 +261,14 @@ public record DataDirectoryLayout(Path directory) {
         return directory.resolve("run/supervisor.lock");
     }
 
+    /**
+     * Returns the file with the web UI's logins. Those from links without TLS must not be resumed
+     * by a cluster that does not hold its port on {@code ::1} too.
+     */
+    public Path uiLogins(boolean ownsLocalhost) {
+        return directory.resolve(ownsLocalhost ? "run/ui-logins" : "run/ui-logins-https");
+    }
+
     /** Returns the file that exists while the cluster is paused. */
     public Path paused() {
         return directory.resolve("run/paused");

@@ -29,6 +29,11 @@ public final class NodeContainerEnvironment {
         return Boolean.parseBoolean(System.getenv("KAPTAN_NODE_CONTAINER"));
     }
 
+    /** Returns whether the API's port is the cluster's on both loopback addresses of the host. */
+    public static boolean ownsLocalhost() {
+        return !isPresent() || System.getenv(OWNS_LOCALHOST) != null;
+    }
+
     /** Returns the address of the engine that runs the container; null without its socket. */
     public static @Nullable String outerEngine() {
         return isPresent() && Files.exists(Path.of(DockerSettings.DEFAULT_SOCKET))

@@ -28,10 +28,8 @@ public final class UiLoginLinkFactory {
 
     private static String create(KubernetesClient client) {
         var server = client.getMasterUrl().toString();
-        boolean ownsLocalhost =
-                !NodeContainerEnvironment.isPresent()
-                        || System.getenv(NodeContainerEnvironment.OWNS_LOCALHOST) != null;
-        return create(client, ownsLocalhost ? withoutTls(server) : server);
+        return create(
+                client, NodeContainerEnvironment.ownsLocalhost() ? withoutTls(server) : server);
     }
 
     /**
