@@ -15,7 +15,6 @@ import tools.jackson.databind.JsonNode;
 
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -30,35 +29,17 @@ class WebUiActionsTest {
     private static final int LINES = 10_000;
 
     @TempDir static Path folder;
-    private static FakeKubelet agent;
+
     private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        var agents = TestPki.in(Files.createDirectory(folder.resolve("kubelet")), "kubelet-ca");
-        var client = agents.client("CN=kube-apiserver-kubelet-client");
-        agent = new FakeKubelet(agents, "node-1", WebUiActionsTest::log);
-        cluster =
-                new WebUiDriver(
-                        folder,
-                        "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
-                        "--kaptan.gateway.kubelet.certificate=" + client.certificate(),
-                        "--kaptan.gateway.kubelet.key=" + client.key(),
-                        "--kaptan.gateway.kubelet.ca=" + agents.authorityFile());
-        cluster.create(
-                "/api/v1/nodes",
-                """
-                {"metadata": {"name": "node-1"}, "status": {
-                  "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
-                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}
-                """
-                        .formatted(agent.port()));
+        cluster = WebUiDriver.withNode(folder, WebUiActionsTest::log);
     }
 
     @AfterAll
     static void stop() throws Exception {
         cluster.close();
-        agent.close();
     }
 
     /** Serves one log line per container, each with a different timestamp. */
@@ -195,8 +176,8 @@ class WebUiActionsTest {
                     "(document.querySelector('.yaml pre')?.textContent.match(/x{98}/g) ??"
                             + " []).length",
                     String.valueOf(LINES));
-            browser.click(".yaml .bar button"); // edits it
-            browser.click(".yaml .bar button.main"); // shows the diff
+            browser.click("#edit");
+            browser.click("#preview");
             browser.awaitText(".yaml", "No changes.");
         });
     }

@@ -3,8 +3,10 @@ package dev.kaptan.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kaptan.api.engine.ApiServer;
+import dev.kaptan.api.engine.storage.InMemoryKeyValueStore;
+import dev.kaptan.api.engine.storage.KeyValueStore;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.HeadlessBrowser;
 
 import tools.jackson.databind.JsonNode;
@@ -15,25 +17,112 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Creates objects on a {@link TestGateway}, and opens its web UI in browsers. */
 final class WebUiDriver implements AutoCloseable {
 
-    final TestGateway gateway;
+    TestGateway gateway;
     final HttpClient anonymous;
     private final Path folder;
+    private final KeyValueStore store = new InMemoryKeyValueStore(Clock.systemUTC());
+    private final List<String> settings;
+    private final TestPki pki;
     private HttpClient admin;
+    private FakeKubelet kubelet;
+
+    /** Starts a cluster with the node {@code node-1}, whose kubelet runs the script. */
+    static WebUiDriver withNode(Path folder, FakeKubelet.ConnectionScript script, String... more)
+            throws Exception {
+        var agents = TestPki.in(Files.createDirectory(folder.resolve("kubelet")), "kubelet-ca");
+        var client = agents.client("CN=kube-apiserver-kubelet-client");
+        var settings =
+                Stream.of(
+                        "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
+                        "--kaptan.gateway.kubelet.certificate=" + client.certificate(),
+                        "--kaptan.gateway.kubelet.key=" + client.key(),
+                        "--kaptan.gateway.kubelet.ca=" + agents.authorityFile());
+        var cluster =
+                new WebUiDriver(
+                        folder, Stream.concat(settings, Stream.of(more)).toArray(String[]::new));
+        cluster.kubelet = new FakeKubelet(agents, "node-1", script);
+        cluster.create(
+                "/api/v1/nodes",
+                """
+                {"metadata": {"name": "node-1"}, "status": {
+                  "conditions": [{"type": "Ready", "status": "True"}],
+                  "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
+                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}
+                """
+                        .formatted(cluster.kubelet.port()));
+        return cluster;
+    }
 
     WebUiDriver(Path folder, String... settings) throws IOException {
         this.folder = folder;
-        gateway = TestGateway.start(folder, ApiServer::start, settings);
+        this.settings = List.of(settings);
+        gateway = TestGateway.on(store, folder, settings);
+        pki = gateway.pki;
         admin = gateway.admin();
         anonymous = gateway.withoutCertificate();
     }
 
     HttpClient admin() {
         return admin;
+    }
+
+    FakeKubelet kubelet() {
+        return kubelet;
+    }
+
+    /** Starts a new gateway with the store and the CA of the first, which must be closed. */
+    void startAgain() throws IOException {
+        var server = pki.server("again", "localhost");
+        var all = new ArrayList<>(settings);
+        all.add("--kaptan.gateway.tls.certificate=" + server.certificate());
+        all.add("--kaptan.gateway.tls.key=" + server.key());
+        all.add("--kaptan.gateway.tls.client-ca=" + pki.authorityFile());
+        gateway =
+                TestGateway.on(
+                        store,
+                        Files.createTempDirectory(folder, "again"),
+                        all.toArray(String[]::new));
+    }
+
+    /** Returns kubectl as the administrator. */
+    ExternalCommand kubectl(String... args) {
+        var command =
+                Stream.of(
+                        "kubectl",
+                        "--kubeconfig=/dev/null",
+                        "--cache-dir=" + folder.resolve("kubectl"),
+                        "--server=" + gateway.uri(""),
+                        "--certificate-authority=" + pki.authorityFile(),
+                        "--token=" + TestGateway.ADMIN_TOKEN);
+        return ExternalCommand.of(Stream.concat(command, Stream.of(args)).toArray(String[]::new));
+    }
+
+    void delete(String path) throws IOException, InterruptedException {
+        send("DELETE", path, "application/json", "{}", 200);
+    }
+
+    /** Signs in as the administrator, and opens a page. */
+    void open(HeadlessBrowser browser, String page) throws IOException, InterruptedException {
+        browser.open(loginLink());
+        browser.awaitText(".top", "Swagger UI");
+        browser.open(uiUri(page));
+    }
+
+    /** Like {@link #loginLink}, but without TLS and at an origin of its own. */
+    URI plainLoginLink() throws IOException, InterruptedException {
+        return URI.create(
+                "http://kaptan-%x.localhost:%d/ui/#code=%s"
+                        .formatted(System.nanoTime(), gateway.port(), newCode()));
     }
 
     void cutConnections() {
@@ -133,5 +222,9 @@ final class WebUiDriver implements AutoCloseable {
     @Override
     public void close() {
         gateway.close();
+        store.close();
+        if (kubelet != null) {
+            kubelet.close();
+        }
     }
 }

@@ -71,7 +71,8 @@ class WebUiOverviewTest {
     }
 
     private static void respond(String head, InputStream in, OutputStream out) throws Exception {
-        var log = head.contains("previous=true") ? "\u001b[31mpanic: <b>no database" : "starting";
+        var crash = "x".repeat(9000) + "\n\u001b[31mpanic: <b>no database";
+        var log = head.contains("previous=true") ? crash : "starting";
         var body = head.contains("/stats/") ? SUMMARY.formatted(Instant.now()) : log + "\n";
         FakeKubelet.write(
                 out,
@@ -84,7 +85,7 @@ class WebUiOverviewTest {
         cluster.visit((browser, attempt) -> {
             browser.open(cluster.loginLink());
             browser.awaitText(".tiles", "5.0Gi of 32Gi");
-            browser.awaitText(".tiles", "0m of 16.0");
+            browser.awaitText(".tiles", "0m of 16.0 · Nodes that share a host count only");
         });
     }
 
@@ -103,10 +104,11 @@ class WebUiOverviewTest {
         cluster.visit((browser, attempt) -> {
             browser.open(cluster.loginLink());
             browser.awaitValue(
-                    "document.querySelector('.log-tail')?.textContent", "panic: <b>no database");
+                    "document.querySelector('.log-tail')?.textContent",
+                    "x".repeat(300) + "…\npanic: <b>no database");
         });
         assertThat(kubelets.getFirst().requestHeads)
                 .filteredOn(head -> head.contains("/containerLogs/default/shop/app"))
-                .allMatch(head -> head.contains("tailLines=5"));
+                .allMatch(head -> head.contains("tailLines=5") && !head.contains("limitBytes"));
     }
 }

@@ -28,29 +28,12 @@ class WebUiTerminalTest {
 
     @TempDir static Path folder;
     private static final FakeShell shell = new FakeShell();
-    private static FakeKubelet agent;
+
     private static WebUiDriver cluster;
 
     @BeforeAll
     static void start() throws Exception {
-        var agents = TestPki.in(Files.createDirectory(folder.resolve("kubelet")), "kubelet-ca");
-        var client = agents.client("CN=kube-apiserver-kubelet-client");
-        agent = new FakeKubelet(agents, "node-1", shell);
-        cluster =
-                new WebUiDriver(
-                        folder,
-                        "--kaptan.gateway.disabled-admission-plugins=ServiceAccount",
-                        "--kaptan.gateway.kubelet.certificate=" + client.certificate(),
-                        "--kaptan.gateway.kubelet.key=" + client.key(),
-                        "--kaptan.gateway.kubelet.ca=" + agents.authorityFile());
-        cluster.create(
-                "/api/v1/nodes",
-                """
-                {"metadata": {"name": "node-1"}, "status": {
-                  "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
-                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}
-                """
-                        .formatted(agent.port()));
+        cluster = WebUiDriver.withNode(folder, shell);
         cluster.create(
                 "/api/v1/namespaces/default/pods",
                 """
@@ -62,7 +45,6 @@ class WebUiTerminalTest {
     @AfterAll
     static void stop() throws Exception {
         cluster.close();
-        agent.close();
     }
 
     @Test
@@ -97,7 +79,7 @@ class WebUiTerminalTest {
             browser.open(cluster.uiUri("/object/core/pods/default/web/shell"));
             browser.awaitText(SCREEN, "$");
             shell.awaitReceived("4:{\"Width\":");
-            assertThat(agent.requestHeads)
+            assertThat(cluster.kubelet().requestHeads)
                     .as("the shell ends with its page")
                     .anyMatch(head -> head.contains("&tty=1&") && head.contains("&hangUp=1 "));
 

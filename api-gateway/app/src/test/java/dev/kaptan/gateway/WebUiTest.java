@@ -231,13 +231,13 @@ class WebUiTest {
         cluster.create(path, "{\"metadata\": {\"name\": \"%s\"}}".formatted(name));
         browser.open(cluster.uiUri("/object/core/configmaps/default/" + name + "/yaml"));
         browser.awaitText(".yaml .code", "kind: ConfigMap");
-        browser.click(".yaml button");
-        browser.type(".yaml textarea", "\ndata: {colour: blue}\n");
-        browser.click(".yaml button.main");
+        browser.click("#edit");
+        browser.type(".yaml textarea", "data: {colour: blue}\n");
+        browser.click("#preview");
         browser.awaitText(".diff .added", "data:");
         assertThat(cluster.read(path + "/" + name)).doesNotContain("blue");
-        browser.click(".yaml button.main");
-        browser.awaitText(".yaml .code:not(.diff)", "blue");
+        browser.click("#apply");
+        browser.awaitText(".yaml pre:not(.diff)", "blue");
         assertThat(cluster.read(path + "/" + name)).contains("blue");
     }
 

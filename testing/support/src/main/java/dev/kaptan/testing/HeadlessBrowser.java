@@ -19,13 +19,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A headless Chromium, driven by chromedriver over <a
- * href="https://www.w3.org/TR/webdriver2/">WebDriver</a>, which is plain JSON over HTTP.
+ * href="https://www.w3.org/TR/webdriver2/">WebDriver</a>, which is plain JSON over HTTP. {@code
+ * -Dkaptan.browser=firefox} selects Firefox and geckodriver, which has no console log.
  */
 public final class HeadlessBrowser implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final boolean FIREFOX = "firefox".equals(System.getProperty("kaptan.browser"));
+    private static final String DRIVER = FIREFOX ? "geckodriver" : "chromedriver";
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Process driver;
@@ -35,7 +39,7 @@ public final class HeadlessBrowser implements AutoCloseable {
 
     public static boolean isInstalled() {
         try {
-            var version = new ProcessBuilder("chromedriver", "--version").start();
+            var version = new ProcessBuilder(DRIVER, "--version").start();
             return version.waitFor(30, TimeUnit.SECONDS) && version.exitValue() == 0;
         } catch (IOException e) {
             return false;
@@ -50,9 +54,9 @@ public final class HeadlessBrowser implements AutoCloseable {
     public HeadlessBrowser(Path folder) throws IOException, InterruptedException {
         int port = FreePort.any();
         driver =
-                new ProcessBuilder("chromedriver", "--port=" + port)
+                new ProcessBuilder(DRIVER, "--port=" + port)
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("chromedriver.log").toFile())
+                        .redirectOutput(folder.resolve(DRIVER + ".log").toFile())
                         .start();
         base = URI.create("http://127.0.0.1:" + port + "/");
         awaitDriver();
@@ -66,8 +70,8 @@ public final class HeadlessBrowser implements AutoCloseable {
 
     private void awaitDriver() {
         try {
-            Polling.await("chromedriver", TIMEOUT)
-                    .failFast("chromedriver exited", () -> !driver.isAlive())
+            Polling.await(DRIVER, TIMEOUT)
+                    .failFast(DRIVER + " exited", () -> !driver.isAlive())
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(
                             () -> call(HttpRequest.newBuilder(base.resolve("status")).GET()));
@@ -87,6 +91,7 @@ public final class HeadlessBrowser implements AutoCloseable {
                         """
                         {"capabilities": {"alwaysMatch": {
                           "acceptInsecureCerts": true,
+                          "moz:firefoxOptions": {"args": ["-headless", "-width=1200", "-height=1600"]},
                           "goog:loggingPrefs": {"browser": "ALL"},
                           "goog:chromeOptions": {"args": [
                             "--headless=new", "--no-sandbox", "--disable-dev-shm-usage",
@@ -202,6 +207,22 @@ public final class HeadlessBrowser implements AutoCloseable {
         retry(() -> inSession(element(selector) + "/value", text("text", text)));
     }
 
+    /** Presses keys in whatever has the focus. */
+    public void press(String keys) throws IOException, InterruptedException {
+        var body = JSON.createObjectNode();
+        var keyboard = body.putArray("actions").addObject().put("type", "key").put("id", "keys");
+        var actions = keyboard.putArray("actions");
+        for (var key : keys.split("")) {
+            actions.add(text("type", "keyDown").put("value", key));
+            actions.add(text("type", "keyUp").put("value", key));
+        }
+        inSession("actions", body);
+    }
+
+    public void reload() throws IOException, InterruptedException {
+        inSession("refresh", JSON.createObjectNode());
+    }
+
     /** Waits for an element that contains the text. */
     public void awaitText(String selector, String text) throws IOException, InterruptedException {
         retry(() -> {
@@ -299,6 +320,9 @@ public final class HeadlessBrowser implements AutoCloseable {
 
     /** Returns the console log so far, including Content Security Policy violations. */
     public List<String> log() throws IOException, InterruptedException {
+        if (FIREFOX) {
+            return log;
+        }
         for (var line : inSession("se/log", text("type", "browser"))) {
             log.add(line.path("message").asString(""));
         }

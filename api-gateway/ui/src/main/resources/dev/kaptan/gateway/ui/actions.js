@@ -9,15 +9,15 @@ import { t } from "./i18n.js";
 import { listHref, pathOf } from "./kinds.js";
 import { cordon, patch, remove, restart, RESTARTABLE, scale } from "./operations.js";
 import { usePermissions } from "./permissions.js";
-import { Rollback, ROLLBACK_KINDS } from "./rollback.js";
+import { revisionResource, Rollback, ROLLBACK_KINDS } from "./rollback.js";
 
 const jobOf = ({ metadata, spec }) => ({
   apiVersion: "batch/v1",
   kind: "Job",
   metadata: {
-    ...spec.jobTemplate.metadata,
+    labels: spec.jobTemplate.metadata?.labels,
     generateName: `${metadata.name}-manual-`,
-    annotations: { ...spec.jobTemplate.metadata?.annotations, "cronjob.kubernetes.io/instantiate": "manual" },
+    annotations: { "cronjob.kubernetes.io/instantiate": "manual", ...spec.jobTemplate.metadata?.annotations },
     ownerReferences: [{ apiVersion: "batch/v1", kind: "CronJob", name: metadata.name, uid: metadata.uid, controller: true }],
   },
   spec: spec.jobTemplate.spec,
@@ -32,7 +32,11 @@ const nodeActions = ({ metadata: { name }, spec = {} }, path) => {
       text: unschedulable ? t("Marks {0} as schedulable.", name) : t("Marks {0} as unschedulable. Running Pods are not affected.", name),
       run: () => cordon(path, !unschedulable),
     },
-    { title: t("Drain"), permission: { verb: "create", group: "", resource: "pods", subresource: "eviction", name: undefined }, dialog: Drain },
+    {
+      title: t("Drain"),
+      permission: [{ verb: "patch" }, { verb: "list", resource: "pods", name: undefined }, { verb: "create", resource: "pods", subresource: "eviction", name: undefined }],
+      dialog: Drain,
+    },
   ];
 };
 
@@ -55,7 +59,7 @@ const cronJobActions = (object, path) => {
   ];
 };
 
-/** Each action has the `permission` it needs, and either the fields of a ConfirmDialog or its own `dialog`. */
+/** Each action has the `permission` it needs, or several, and either the fields of a ConfirmDialog or its own `dialog`. */
 const actionsOf = (kind, object, path) => {
   const { name, uid } = object.metadata;
   return [
@@ -72,7 +76,7 @@ const actionsOf = (kind, object, path) => {
       text: t("Starts a rolling restart of {0}.", name),
       run: () => restart(path),
     },
-    ROLLBACK_KINDS.has(kind.id) && { title: t("Roll back"), permission: { verb: "patch" }, dialog: Rollback },
+    ROLLBACK_KINDS.has(kind.id) && { title: t("Roll back"), permission: [{ verb: "patch" }, { verb: "list", resource: revisionResource(kind), name: undefined }], dialog: Rollback },
     ...(kind.id === "core/nodes" ? nodeActions(object, path) : []),
     ...(kind.id === "batch/cronjobs" ? cronJobActions(object, path) : []),
     {
@@ -92,11 +96,13 @@ export const Actions = ({ kind, object }) => {
   const { name, namespace } = object.metadata;
   const path = pathOf(kind, namespace, name);
   const actions = actionsOf(kind, object, path);
-  const permissions = usePermissions(kind, object.metadata, actions.map(({ permission }) => permission));
+  const needed = actions.flatMap(({ permission }) => permission);
+  const granted = usePermissions(kind, object.metadata, needed);
+  const isAllowed = ({ permission }) => [permission].flat().every(each => granted[needed.indexOf(each)]);
   const [pending, setPending] = useState(null);
   const close = () => setPending(null);
   return html`<span class="actions">
-    ${actions.map((action, index) => permissions[index] && html`<button class=${action.danger ? "danger" : ""} onClick=${() => setPending(action)}>${action.title}</button>`)}
+    ${actions.map(action => isAllowed(action) && html`<button class=${action.danger ? "danger" : ""} onClick=${() => setPending(action)}>${action.title}</button>`)}
     ${pending && (pending.dialog ? html`<${pending.dialog} kind=${kind} object=${object} path=${path} close=${close} />` : html`<${ConfirmDialog} action=${pending} close=${close} />`)}
   </span>`;
 };

@@ -1,4 +1,6 @@
 // Requests to the API server with the signed-in user's credentials.
+import { t } from "./i18n.js";
+import { resume } from "./resume.js";
 import { endSession, session } from "./session.js";
 import { token } from "./token.js";
 
@@ -16,6 +18,9 @@ export class ApiError extends Error {
 
 /** Whether a retry is pointless. It is not after a network error, a 429 or a 5xx. */
 export const isRejection = error => error instanceof ApiError && error.code < 500 && error.code !== 429;
+
+/** Browsers describe a network error in their own words, such as "Failed to fetch". */
+export const messageOf = error => (error instanceof TypeError ? t("Cannot reach the server. Try again when the connection is back.") : error.message);
 
 const errorOf = async response => {
   const text = await response.text();
@@ -37,17 +42,26 @@ export const send = async (path, { method, body, type, accept, bearerToken, sign
   if (body !== undefined) {
     headers["Content-Type"] = type ?? "application/json";
   }
-  return fetch(path, { method, body, headers, signal, redirect, credentials });
+  return fetch(path, { method, body, headers, signal, redirect, credentials, cache: "no-store" });
 };
 
-/** Like send, but throws an ApiError for an error response. */
+/** Like send, but throws an ApiError for an error response. Repeats the request if its token can be replaced. */
 export const request = async (path, options) => {
+  const sent = token.get();
   const response = await send(path, options);
   if (response.ok) {
     return response;
   }
-  if (response.status === 401 && session.get().state === "in") {
-    endSession("expired");
+  if (response.status === 401 && !options?.bearerToken) {
+    if (token.get() === sent) {
+      await resume();
+    }
+    if (token.get() && token.get() !== sent) {
+      return request(path, options);
+    }
+    if (session.get().state === "in") {
+      endSession("expired");
+    }
   }
   throw await errorOf(response);
 };
@@ -58,7 +72,7 @@ export const json = async (path, { body, ...options } = {}) => {
   return (await request(path, { ...options, body: text })).json();
 };
 
-/** Returns the response as YAML. A failed request is repeated to get its Status as JSON. */
+/** Returns the response as YAML. A failed request, which must change nothing, is repeated to get its Status as JSON. */
 export const yaml = async (path, options = {}) => {
   try {
     return await (await request(path, { ...options, accept: "application/yaml" })).text();

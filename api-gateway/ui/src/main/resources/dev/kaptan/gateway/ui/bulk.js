@@ -1,6 +1,7 @@
 // Actions on several objects of one kind. Only those that the user is authorized for are shown.
 import { useState } from "preact/hooks";
 
+import { messageOf } from "./api.js";
 import { ConfirmDialog } from "./confirm-dialog.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
@@ -13,7 +14,7 @@ const CONCURRENCY = 6;
 /** For a selection from more namespaces, only cluster-wide permissions are checked. */
 const MAX_NAMESPACES = 5;
 
-/** As in actions.js, but `run` takes one object's path, the input value and the object's metadata. */
+/** As in actions.js, but `run` takes one object's path, the input value, the object's metadata and the state of the checkbox. */
 const actionsOf = (kind, count) =>
   [
     kind.scalable && {
@@ -40,7 +41,8 @@ const actionsOf = (kind, count) =>
       permission: { verb: "patch" },
       input: { type: "text", pattern: "\\s*([^\\s=]+=\\S*|[^\\s=]+-)(\\s+([^\\s=]+=\\S*|[^\\s=]+-))*\\s*", placeholder: "tier=web old-", value: "" },
       text: t("Labels to set (key=value) or remove (key-):"),
-      run: (path, text) => label(path, text),
+      option: t("Overwrite existing values"),
+      run: (path, text, { labels }, overwrite) => label(path, text, labels, overwrite),
     },
     {
       title: t("Delete"),
@@ -54,17 +56,17 @@ const actionsOf = (kind, count) =>
 /** Runs an action on all entries and reports the failures at the end. Another call retries only those. */
 const forAll = (kind, entries, run) => {
   let remaining = entries.map(({ object }) => object.metadata);
-  return async (value, setProgress, signal) => {
+  return async (value, setProgress, signal, checked) => {
     const queue = [...remaining];
     const failures = [];
     let done = entries.length - remaining.length;
     const work = async () => {
       for (let each = queue.shift(); each && !signal.aborted; each = queue.shift()) {
         try {
-          await run(pathOf(kind, each.namespace, each.name), value, each);
+          await run(pathOf(kind, each.namespace, each.name), value, each, checked);
           setProgress(t("{0} of {1}", ++done, entries.length));
-        } catch ({ message }) {
-          failures.push({ each, message });
+        } catch (error) {
+          failures.push({ each, message: messageOf(error) });
         }
       }
     };
@@ -84,9 +86,10 @@ export const BulkActions = ({ kind, entries, onClear }) => {
   const namespaces = all.length > MAX_NAMESPACES ? [undefined] : all;
   const permissions = usePermissions(kind, {}, actions.flatMap(({ permission }) => namespaces.map(namespace => ({ ...permission, namespace }))));
   const isAllowed = index => namespaces.every((_, at) => permissions[index * namespaces.length + at]);
-  const start = action => setPending({ ...action, run: forAll(kind, entries, action.run) });
+  const nameOf = ({ object: { metadata } }) => `${kind.name} ${[metadata.namespace, metadata.name].filter(Boolean).join("/")}`;
+  const start = action => setPending({ ...action, names: entries.map(nameOf).sort(), run: forAll(kind, entries, action.run) });
   const close = () => setPending(null);
-  return html`<span class="actions" role="group" aria-label=${t("Selected")}>
+  return html`<span class="actions selection" role="group" aria-label=${t("Selected")}>
     <b>${t("{0} selected", entries.length)}</b>
     ${actions.map((action, index) => isAllowed(index) && html`<button class=${action.danger ? "danger" : ""} onClick=${() => start(action)}>${action.title}</button>`)}
     <button onClick=${onClear}>${t("Clear selection")}</button>

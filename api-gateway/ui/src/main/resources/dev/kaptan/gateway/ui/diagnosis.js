@@ -10,7 +10,7 @@ const STARTING = new Set(["ContainerCreating", "PodInitializing"]);
 const since = timestamp => (timestamp ? Date.now() - Date.parse(timestamp) : 0);
 
 export const timeOf = event =>
-  event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp;
+  event.series?.lastObservedTime ?? event.lastTimestamp ?? event.deprecatedLastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp;
 
 const newest = events => events.reduce((last, event) => (!last || timeOf(event) > timeOf(last) ? event : last), undefined);
 

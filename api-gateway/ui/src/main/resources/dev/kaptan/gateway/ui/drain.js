@@ -1,7 +1,7 @@
 // Drains a node through the Eviction API, which respects PodDisruptionBudgets.
 import { useEffect, useRef, useState } from "preact/hooks";
 
-import { json } from "./api.js";
+import { json, messageOf } from "./api.js";
 import { Dialog } from "./dialog.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
@@ -34,7 +34,7 @@ const drain = async (path, remaining, reportBlocked, signal) => {
       if (signal.aborted) {
         return;
       }
-      const reason = await evict(pod).then(() => "", error => (error.code === 404 ? "" : [error.message, ...(error.causes ?? [])].join(" ")));
+      const reason = await evict(pod).then(() => "", error => (error.code === 404 ? "" : [messageOf(error), ...(error.causes ?? [])].join(" ")));
       reportBlocked(pod.metadata.uid, reason);
     }
     await sleep(RETRY_DELAY_MS, signal);
@@ -90,7 +90,7 @@ export const Drain = ({ object, path, close }) => {
     const abort = new AbortController();
     if (total !== null) {
       const reportBlocked = (uid, text) => setBlocked(all => ({ ...all, [uid]: text }));
-      drain(path, () => evictable.current, reportBlocked, abort.signal).catch(error => setError(error.message));
+      drain(path, () => evictable.current, reportBlocked, abort.signal).catch(error => setError(messageOf(error)));
     }
     return () => abort.abort();
   }, [total !== null]);

@@ -14,7 +14,7 @@ const PAGE_SIZE = 1000;
 const LONG_LIST = 2000;
 const ENTRIES_PER_MS = 50;
 const MIN_BACKOFF_MS = 500;
-const MAX_BACKOFF_MS = 10_000;
+const MAX_BACKOFF_MS = 5000;
 
 /** The server sends a bookmark every minute, so a watch that is silent for longer is dead. */
 const WATCH_TIMEOUT_MS = 150_000;
@@ -22,7 +22,11 @@ const WATCH_TIMEOUT_MS = 150_000;
 /** An informer outlives its last listener briefly, because the next page may need it. */
 const LINGER_MS = 10_000;
 
+/** Browsers abort requests when a network interface changes, as it does for each new Pod. The first retry succeeds then. */
+const DISCONNECTED_AFTER_MS = 2500;
+
 const unreachable = new Set();
+let disconnectedTimer = 0;
 
 /** Options for listing full objects instead of Table rows. */
 export const FULL_OBJECTS = { table: false, watch: true };
@@ -31,7 +35,10 @@ export const FULL_OBJECTS = { table: false, watch: true };
 export const disconnected = createStore(false);
 
 /** A Table row has `cells` and an object with only metadata. Other entries have the full object. */
-const entryOf = item => (item.cells ? item : { object: item });
+const entryOf = item => {
+  const entry = item.cells ? item : { object: item };
+  return Object.assign(entry, { key: keyOf(entry.object), receivedAt: Date.now() });
+};
 
 class Informer {
   entries = new Map();
@@ -121,7 +128,13 @@ class Informer {
     } else {
       unreachable.add(this);
     }
-    disconnected.set(unreachable.size > 0);
+    if (unreachable.size) {
+      disconnectedTimer ||= setTimeout(() => disconnected.set(true), DISCONNECTED_AFTER_MS);
+    } else {
+      clearTimeout(disconnectedTimer);
+      disconnectedTimer = 0;
+      disconnected.set(false);
+    }
   }
 
   /** Resumes at the failed page, or a long list might never finish on a bad network or a busy server. */
@@ -137,7 +150,7 @@ class Informer {
       this.columns = page.columnDefinitions?.length ? page.columnDefinitions : this.columns;
       for (const item of page.rows ?? page.items ?? []) {
         const entry = entryOf(item);
-        received.set(keyOf(entry.object), entry);
+        received.set(entry.key, entry);
       }
       this.#partialList.next = page.metadata.continue;
       if (this.state !== "ready") {
@@ -189,7 +202,7 @@ class Informer {
     if (type === "DELETED") {
       this.entries.delete(keyOf(entry.object));
     } else {
-      this.entries.set(keyOf(entry.object), entry);
+      this.entries.set(keyOf(entry.object), entryOf(entry.cells ? entry : object));
     }
   }
 

@@ -54,6 +54,8 @@ export const findKind = (apiVersion, name) => {
 /** Whether the kind's group is not a built-in one. */
 export const isCustom = ({ group }) => group.includes(".") && !group.endsWith(".k8s.io");
 
+export const isEvent = ({ id }) => id === "core/events" || id === "events.k8s.io/events";
+
 /** Identifies an object within its kind. */
 export const keyOf = ({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name}`;
 

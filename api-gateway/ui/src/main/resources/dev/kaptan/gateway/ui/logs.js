@@ -1,51 +1,85 @@
 // Streams the logs of one container, or of all Pods of a workload.
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { lines, request, withQuery } from "./api.js";
+import { isRejection, lines, request, withQuery } from "./api.js";
 import { html } from "./html.js";
-import { t } from "./i18n.js";
+import { language, t } from "./i18n.js";
 import { FULL_OBJECTS, useList } from "./informer.js";
 import { kinds, pathOf } from "./kinds.js";
+import { fold } from "./search.js";
 import { sleep } from "./time.js";
 
 const MAX_LINES = 10_000;
-const INITIAL_LINES = 1000;
 const RENDER_DELAY_MS = 150;
 const MIN_BACKOFF_MS = 2000;
 const MAX_BACKOFF_MS = 15_000;
 const MAX_PODS = 20;
-const TAIL = { tailLines: 5, limitBytes: 8192 };
+const TAIL_LINES = 5;
+const MAX_TAIL_LINE_CHARS = 300;
+
+/** How much earlier than the line before it a timestamp may be, because stdout and stderr are read separately. */
+const MAX_DISORDER_MS = 2000;
 
 /** ANSI escape sequences, such as colors. */
 const ESCAPES = /\u001b\[[\d;]*[A-Za-z]/g;
 
+/** A kubelet's own messages have no timestamp. */
 const parse = (line, label) => {
-  const space = line.indexOf(" ");
-  return { time: line.slice(0, space), text: line.slice(space + 1).replace(ESCAPES, ""), label };
+  const [prefix = "", time = ""] = /^(\d{4}-\S+) /.exec(line) ?? [];
+  return { time, text: line.slice(prefix.length).replace(ESCAPES, ""), label };
 };
 
-/** Streams one container's log, and resumes from the last timestamp after an interruption. */
+/** Remembers how far a log was read. Timestamps cannot tell, because they are neither distinct nor in order. */
+class Position {
+  #last = null;
+  /** How often the last line has occurred in a row. */
+  #repeats = 0;
+  #newest = "";
+  #toSkip = 0;
+
+  /** Returns the query for the rest of the log, which begins with lines that were read already. */
+  restart() {
+    this.#toSkip = this.#repeats;
+    return this.#last ? { sinceTime: new Date(Date.parse(this.#last.time) - MAX_DISORDER_MS).toISOString() } : { tailLines: MAX_LINES + 1 };
+  }
+
+  /** Returns whether a line is new. The last line does not recur if the container or its file was replaced. */
+  advance(line) {
+    const isLast = line.time === this.#last?.time && line.text === this.#last.text;
+    if (this.#toSkip && line.time <= this.#newest) {
+      this.#toSkip -= Number(isLast);
+      return false;
+    }
+    if (line.time) {
+      this.#toSkip = 0;
+      this.#repeats = isLast ? this.#repeats + 1 : 1;
+      this.#last = line;
+      this.#newest = line.time > this.#newest ? line.time : this.#newest;
+    }
+    return true;
+  }
+}
+
+/** Streams one container's log, and resumes it after an interruption. */
 const follow = async ({ path, container, label }, previous, signal, add, onError) => {
-  let last = "";
+  const position = new Position();
   let backoff = MIN_BACKOFF_MS;
   while (!signal.aborted) {
     backoff = Math.min(backoff * 1.5, MAX_BACKOFF_MS); // a terminated container writes nothing more
-    const from = last ? { sinceTime: last } : { tailLines: INITIAL_LINES };
-    const query = { container, timestamps: true, follow: !previous, previous, ...from };
+    const query = { container, timestamps: true, follow: !previous, previous, ...position.restart() };
     try {
-      for await (const part of lines(withQuery(`${path}/log`, query), { signal, accept: "*/*" })) {
-        const newLines = part.filter(Boolean).map(line => parse(line, label)).filter(({ time }) => time > last);
-        last = newLines.at(-1)?.time ?? last;
+      for await (const part of lines(withQuery(`${path}/log`, query), { signal, accept: "*/*", onOpen: () => onError("") })) {
+        const newLines = part.filter(Boolean).map(line => parse(line, label)).filter(line => position.advance(line));
         backoff = newLines.length ? MIN_BACKOFF_MS : backoff;
-        onError("");
         add(newLines);
       }
       if (previous) {
         return;
       }
     } catch (error) {
+      backoff = isRejection(error) ? backoff : MIN_BACKOFF_MS;
       if (!signal.aborted) {
-        onError(error.message);
+        onError(error instanceof TypeError ? t("The log was disconnected. Reconnecting…") : error.message);
       }
     }
     await sleep(backoff, signal);
@@ -71,7 +105,7 @@ const useLog = (sources, previous) => {
       if (sources.length > 1) {
         all.sort(byTime);
       }
-      all = all.slice(-MAX_LINES);
+      all = all.slice(-MAX_LINES - 1); // one more shows that the log is cut
       timer ||= setTimeout(flush, RENDER_DELAY_MS);
     };
     setLog([]);
@@ -86,14 +120,14 @@ const useLog = (sources, previous) => {
       abort.abort();
     };
   }, [JSON.stringify(sources), previous]);
-  return { log, message: [...new Set(Object.values(messages))].filter(Boolean).join("\n") };
+  return { log: log.slice(-MAX_LINES), isCut: log.length > MAX_LINES, message: [...new Set(Object.values(messages))].filter(Boolean).join("\n") };
 };
 
 const Log = ({ sources, previous = false, children }) => {
   const [showPrevious, setShowPrevious] = useState(previous);
   const [filter, setFilter] = useState("");
   const [timestamps, setTimestamps] = useState(false);
-  const { log, message } = useLog(sources, showPrevious);
+  const { log, isCut, message } = useLog(sources, showPrevious);
   const box = useRef();
   const atEnd = useRef(true);
   useLayoutEffect(() => {
@@ -105,9 +139,10 @@ const Log = ({ sources, previous = false, children }) => {
     const { scrollTop, scrollHeight, clientHeight } = box.current;
     atEnd.current = scrollTop + clientHeight > scrollHeight - 30;
   };
-  const word = filter.toLowerCase();
+  const word = fold(filter);
   const format = ({ time, label, text }) => [timestamps && time, label, text].filter(part => part || part === text).join(" ");
-  const text = log.filter(line => line.text.toLowerCase().includes(word)).map(format).join("\n");
+  const text = (word ? log.filter(line => fold(line.text).includes(word)) : log).map(format).join("\n");
+  const placeholder = log.length ? word && t("Nothing matches.") : !message && t("No log output yet.");
   return html`<div class="logs">
     <div class="bar">
       ${children}
@@ -116,18 +151,21 @@ const Log = ({ sources, previous = false, children }) => {
       <label><input type="checkbox" checked=${timestamps} onChange=${event => setTimestamps(event.target.checked)} /> ${t("Timestamps")}</label>
     </div>
     ${message && html`<p class="notice">${message}</p>`}
-    <pre class="code log" ref=${box} onScroll=${scrolled} tabindex="0">${text || (message ? "" : t("No log output yet."))}</pre>
+    ${isCut && html`<p class="notice cut">${t("Only the last {0} lines are shown and searched. kubectl logs prints the earlier ones too.", MAX_LINES.toLocaleString(language.get()))}</p>`}
+    <pre class="code log" ref=${box} onScroll=${scrolled} tabindex="0">${text || placeholder}</pre>
   </div>`;
 };
+
+const shorten = line => (line.length > MAX_TAIL_LINE_CHARS ? `${line.slice(0, MAX_TAIL_LINE_CHARS)}…` : line);
 
 /** The last log lines of one container run. Shows nothing if the log is empty or cannot be read. */
 export const LogTail = ({ path, container, previous, restartCount }) => {
   const [text, setText] = useState("");
   useEffect(() => {
     const abort = new AbortController();
-    request(withQuery(`${path}/log`, { container, previous, ...TAIL }), { signal: abort.signal, accept: "*/*" })
+    request(withQuery(`${path}/log`, { container, previous, tailLines: TAIL_LINES }), { signal: abort.signal, accept: "*/*" })
       .then(response => response.text())
-      .then(log => setText(log.replace(ESCAPES, "").trimEnd()), () => abort.signal.aborted || setText(""));
+      .then(log => setText(log.replace(ESCAPES, "").trimEnd().split("\n").map(shorten).join("\n")), () => abort.signal.aborted || setText(""));
     return () => abort.abort();
   }, [path, container, previous, restartCount]);
   return text && html`<pre class="code log-tail">${text}</pre>`;

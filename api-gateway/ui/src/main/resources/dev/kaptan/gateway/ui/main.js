@@ -11,22 +11,20 @@ import { List, titleOf } from "./list.js";
 import { MapPage } from "./map.js";
 import { ObjectPage } from "./object.js";
 import { Overview } from "./overview.js";
-import { clearPermissions } from "./permissions.js";
+import { clearPermissions, useForbiddenKinds } from "./permissions.js";
+import { fold } from "./search.js";
 import { session } from "./session.js";
-import { hasLoginCode, SignIn, signOut, startSession } from "./sign-in.js";
+import { hasLoginCode, LinkNotice, SignIn, signOut, startSession } from "./sign-in.js";
 import { createStore, persistentStore } from "./store.js";
 import { isTyping } from "./table.js";
 
 const DISCOVERY_INTERVAL_MS = 30_000;
+const MISSING_KIND_INTERVAL_MS = 2000;
 
-const route = createStore(location.hash);
-addEventListener("hashchange", async () => {
-  // Pasting a sign-in link into an open tab does not reload the page.
-  if (hasLoginCode()) {
-    await startSession();
-  }
-  route.set(location.hash);
-});
+const route = createStore("#/");
+// Pasting a sign-in link into an open tab does not reload the page.
+addEventListener("hashchange", () => (hasLoginCode() ? startSession(route.get() || "#/") : route.set(location.hash)));
+session.subscribe(() => hasLoginCode() || route.set(location.hash));
 
 const partsOf = hash => {
   try {
@@ -51,6 +49,9 @@ theme.subscribe(applyTheme);
 language.subscribe(applyLanguage);
 applyTheme();
 applyLanguage();
+
+/** Picks up new CRDs. Errors are ignored here, because the lists show them. */
+const refreshKinds = () => discover().catch(() => {});
 
 const SECTIONS = [
   ["Workloads", ["core/pods", "apps/deployments", "apps/statefulsets", "apps/daemonsets", "batch/jobs", "batch/cronjobs", "autoscaling/horizontalpodautoscalers"]],
@@ -81,11 +82,13 @@ const sectionTitles = {
 };
 
 const Navigation = ({ current }) => {
+  const served = kinds.use();
+  const forbidden = useForbiddenKinds(served, namespace.use());
   const ariaCurrent = id => (id === current ? "page" : undefined);
   return html`<nav class="kinds" aria-label=${t("Kinds")}>
     <a class="overview" href="#/" aria-current=${ariaCurrent("")}>${t("Overview")}</a>
     <a href="#/map" aria-current=${ariaCurrent("map")}>${t("Map")}</a>
-    ${sectionsOf(kinds.use()).map(
+    ${sectionsOf(new Map([...served].filter(([id]) => !forbidden.has(id)))).map(
       ([title, found]) => html`<details key=${title} open=${title !== "Other resources" || found.some(({ id }) => id === current)}>
         <summary>${sectionTitles[title]()}</summary>
         ${found.map(kind => html`<a key=${kind.id} href=${listHref(kind)} aria-current=${ariaCurrent(kind.id)} title=${kind.apiVersion}>${titleOf(kind)}</a>`)}
@@ -111,9 +114,10 @@ const Namespaces = () => {
 /** Finds a kind by part of its name or by its short name. */
 const GoTo = ({ close }) => {
   const [input, setInput] = useState("");
-  const word = input.trim().toLowerCase();
+  useEffect(() => void refreshKinds(), []);
+  const word = fold(input.trim());
   const rank = ({ plural, shortNames }) => (shortNames.includes(word) ? 0 : plural.startsWith(word) ? 1 : 2);
-  const found = [...kinds.get().values()]
+  const found = [...kinds.use().values()]
     .filter(({ id, shortNames }) => id.includes(word) || shortNames.includes(word))
     .sort((a, b) => rank(a) - rank(b))
     .slice(0, 10);
@@ -177,12 +181,13 @@ const useKeys = open =>
     return () => removeEventListener("keydown", onKeyDown);
   }, []);
 
-const TopBar = ({ user, open }) => {
+const TopBar = ({ user, open, menu, setMenu }) => {
   const offline = disconnected.use();
   const themes = { auto: "◐", light: "☀", dark: "☾" };
-  return html`<header class="top">
-    <a class="home" href="#/"><img src="icon.svg" alt="" width="24" height="24" /> Kaptan</a>
+  return html`<header class=${`top ${menu ? "open" : ""}`}>
+    <a class="home" href="#/"><img src="icon.svg" alt="" width="24" height="24" /> <span>Kaptan</span></a>
     <${Namespaces} />
+    <button class="menu" aria-expanded=${menu} onClick=${() => setMenu(!menu)}>${t("Menu")}</button>
     <button onClick=${() => open("go")}>${t("Go to")} <kbd>:</kbd></button>
     <span class="space" role="status">${offline && html`<span class="state bad">${t("No connection. Retrying…")}</span>`}</span>
     <a href="/swagger-ui/">Swagger UI</a>
@@ -194,19 +199,40 @@ const TopBar = ({ user, open }) => {
   </header>`;
 };
 
+/** Its CRD may be new, so the server is asked before the kind is called missing. */
+const MissingKind = ({ plural }) => {
+  const [isChecked, setChecked] = useState(false);
+  useEffect(() => {
+    const check = () => discover().then(() => setChecked(true), () => {});
+    check();
+    const timer = setInterval(check, MISSING_KIND_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return html`<div class="page"><p class="muted">${isChecked ? t("This cluster does not serve {0}.", plural) : t("Loading…")}</p></div>`;
+};
+
+const MissingNamespace = ({ name }) => html`<div class="page">
+  <p class="notice wait" role="alert">${t("The namespace {0} does not exist.", name)} <button onClick=${() => namespace.set("")}>${t("Show all namespaces")}</button></p>
+</div>`;
+
 const Page = ({ parts }) => {
   const selectedNamespace = namespace.use();
+  const namespaces = useList("/api/v1/namespaces");
   const served = kinds.use();
   const [page, group, plural, objectNamespace, name, tab, ...more] = parts;
+  const kind = served.get(`${group}/${plural}`);
+  const usesNamespace = page === "list" ? kind?.namespaced : page !== "object";
+  if (usesNamespace && selectedNamespace && namespaces.state === "ready" && !namespaces.entries.some(({ object }) => object.metadata.name === selectedNamespace)) {
+    return html`<${MissingNamespace} name=${selectedNamespace} />`;
+  }
   if (page === "map") {
     return html`<${MapPage} namespace=${selectedNamespace} onSelect=${namespace.set} />`;
   }
   if (page !== "list" && page !== "object") {
     return html`<${Overview} namespace=${selectedNamespace} />`;
   }
-  const kind = served.get(`${group}/${plural}`);
   if (!kind) {
-    return html`<div class="page"><p class="muted">${served.size ? t("This cluster does not serve {0}.", plural) : t("Loading…")}</p></div>`;
+    return html`<${MissingKind} key=${`${group}/${plural}`} plural=${plural} />`;
   }
   return page === "list"
     ? html`<${List} key=${kind.id} kind=${kind} namespace=${kind.namespaced ? selectedNamespace : ""} />`
@@ -215,21 +241,22 @@ const Page = ({ parts }) => {
 
 const Cluster = ({ user }) => {
   const [dialog, open] = useState(null);
-  const parts = partsOf(route.use());
+  const [menu, setMenu] = useState(false);
+  const hash = route.use();
+  const parts = partsOf(hash);
+  useEffect(() => setMenu(false), [hash]);
   useKeys(open);
   useEffect(() => {
-    // Picks up new CRDs. Errors are ignored here, because the lists show them.
-    const refresh = () => discover().catch(() => {});
     if (!kinds.get().size) {
-      refresh();
+      refreshKinds();
     }
-    const timer = setInterval(refresh, DISCOVERY_INTERVAL_MS);
+    const timer = setInterval(refreshKinds, DISCOVERY_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
   const close = () => open(null);
-  return html`<${TopBar} user=${user} open=${open} />
+  return html`<${TopBar} user=${user} open=${open} menu=${menu} setMenu=${setMenu} />
     <${Navigation} current=${parts[0] === "map" ? "map" : parts.slice(1, 3).join("/")} />
-    <main><${Page} parts=${parts} /></main>
+    <main><${LinkNotice} /><${Page} parts=${parts} /></main>
     ${dialog === "go" && html`<${GoTo} close=${close} />`} ${dialog === "help" && html`<${Help} close=${close} />`}`;
 };
 

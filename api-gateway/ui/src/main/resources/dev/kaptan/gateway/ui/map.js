@@ -1,6 +1,4 @@
 // The resource map of a namespace: ownership, routes to Pods, and problems.
-import { useState } from "preact/hooks";
-
 import { severityOf } from "./columns.js";
 import { GraphView } from "./graph-view.js";
 import { GRAPH_KINDS, graphOf, subgraphAround } from "./graph.js";
@@ -10,6 +8,8 @@ import { FULL_OBJECTS, useList } from "./informer.js";
 import { kinds, pathOf } from "./kinds.js";
 import { componentsOf } from "./layout.js";
 import { Forbidden } from "./overview.js";
+import { fold, matcherOf } from "./search.js";
+import { useHistoryState } from "./store.js";
 import { useRefresh } from "./time.js";
 
 /** Larger maps are unreadable. The filter finds the omitted components. */
@@ -43,18 +43,17 @@ const wordsOf = ({ name, state, objects, children }) => [
 ];
 
 const matching = (components, filter) => {
-  const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
-  const textOf = cards => cards.flatMap(wordsOf).join("\n").toLowerCase();
-  return words.length ? components.filter(cards => words.every(word => textOf(cards).includes(word))) : components;
+  const matches = matcherOf(filter);
+  return filter ? components.filter(cards => matches(fold(cards.flatMap(wordsOf).join("\n")))) : components;
 };
 
 const hasProblem = ({ message, children }) => message !== "" || children.some(hasProblem);
 
 const NamespaceMap = ({ namespace }) => {
   const { graph, forbidden } = useGraph(namespace);
-  const [filter, setFilter] = useState("");
-  const [problemsOnly, setProblemsOnly] = useState(false);
-  const [plain, setPlain] = useState(false);
+  const [filter, setFilter] = useHistoryState("filter", "");
+  const [problemsOnly, setProblemsOnly] = useHistoryState("problemsOnly", false);
+  const [plain, setPlain] = useHistoryState("plain", false);
   const all = graph ? componentsOf(graph) : [];
   const found = matching(problemsOnly ? all.filter(cards => cards.some(hasProblem)) : all, filter);
   const shown = found.slice(0, MAX_COMPONENTS);

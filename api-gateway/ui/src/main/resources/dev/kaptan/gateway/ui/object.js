@@ -3,11 +3,12 @@ import { Actions } from "./actions.js";
 import { escapeFieldValue } from "./api.js";
 import { columnsOf, severityOf } from "./columns.js";
 import { conditionsOf, explain, timeOf } from "./diagnosis.js";
+import { drafts } from "./drafts.js";
 import { GRAPH_KINDS } from "./graph.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { FULL_OBJECTS, useList } from "./informer.js";
-import { eventsOf, findKind, isCustom, kinds, listHref, objectHref, pathOf } from "./kinds.js";
+import { eventsOf, findKind, isCustom, isEvent, kinds, listHref, objectHref, pathOf } from "./kinds.js";
 import { titleOf } from "./list.js";
 import { PodLog, WorkloadLog } from "./logs.js";
 import { ObjectMap } from "./map.js";
@@ -17,7 +18,7 @@ import { Ports, portsOf } from "./ports.js";
 import { Shell } from "./shell.js";
 import { Table } from "./table.js";
 import { age, useRefresh } from "./time.js";
-import { Yaml } from "./yaml.js";
+import { Editor, Yaml } from "./yaml.js";
 
 /** The kinds to search for an object's dependents. */
 const OWNED = {
@@ -63,7 +64,7 @@ const Objects = ({ title, kind, namespace, query, predicate }) => {
   if (!entries.length) {
     return null;
   }
-  const columns = columnsOf(list.columns, { namespaces: !namespace, usage });
+  const columns = columnsOf(kind, list.columns, { namespaces: !namespace, usage });
   return html`<${Section} title=${title ?? titleOf(kind)}>
     <${Table} columns=${columns} entries=${entries} hrefOf=${({ object: { metadata } }) => objectHref(kind, metadata.namespace, metadata.name)} />
   <//>`;
@@ -147,6 +148,16 @@ const Properties = ({ object }) => {
   </dl>`;
 };
 
+/** The two APIs of Events have different names for the same fields. */
+const EventDetails = ({ event }) => {
+  const subject = event.involvedObject ?? event.regarding;
+  const count = event.series?.count ?? event.count ?? event.deprecatedCount;
+  return html`<p class=${`notice ${event.type === "Warning" ? "wait" : ""}`}>
+    <b>${event.reason}</b> ${event.message ?? event.note}${count > 1 && html` <span class="muted">×${count}</span>`}${" "}
+    ${subject?.name && html`<${Reference} ...${subject} />`}
+  </p>`;
+};
+
 const Summary = ({ kind, object, events }) => {
   const problems = explain(kind, object, events);
   const conditions = conditionsOf(object);
@@ -157,6 +168,7 @@ const Summary = ({ kind, object, events }) => {
         ${problem.more && html`<a href=${objectHref(kind, namespace, name, ...problem.more)}>${t("Logs")}</a>`}
       </p>`,
     )}
+    ${isEvent(kind) && html`<${EventDetails} event=${object} />`}
     <${Properties} object=${object} />
     ${kind.id === "core/pods" && html`<${Containers} kind=${kind} pod=${object} />`}
     ${portsOf(kind, object).length > 0 && html`<${Section} title=${t("Ports")}><${Ports} kind=${kind} object=${object} /><//>`}
@@ -175,9 +187,10 @@ const ObjectTabs = ({ kind, object, events, tab, more }) => {
   const path = pathOf(kind, namespace, name);
   const [canEdit, canExec] = usePermissions(kind, object.metadata, [{ verb: "update" }, { verb: "create", subresource: "exec" }]);
   const isPod = kind.id === "core/pods";
+  const hasDraft = path in drafts.use();
   const pods = kind.id === "core/nodes" ? undefined : podsOf(kind, object);
   const isMapped = kind.namespaced && (GRAPH_KINDS.includes(kind.id) || isCustom(kind));
-  const tabs = { "": t("Summary"), ...(isMapped && { map: t("Map") }), yaml: "YAML", ...((isPod || pods) && { logs: t("Logs") }), ...(isPod && canExec && { shell: t("Shell") }) };
+  const tabs = { "": t("Summary"), ...(isMapped && { map: t("Map") }), yaml: hasDraft ? t("YAML (draft)") : "YAML", ...((isPod || pods) && { logs: t("Logs") }), ...(isPod && canExec && { shell: t("Shell") }) };
   const body = {
     "": () => html`<${Summary} kind=${kind} object=${object} events=${events} />`,
     map: () => html`<${ObjectMap} namespace=${namespace} uid=${object.metadata.uid} />`,
@@ -186,7 +199,10 @@ const ObjectTabs = ({ kind, object, events, tab, more }) => {
       isPod
         ? html`<${PodLog} key=${more.join()} pod=${object} path=${path} container=${more[0]} previous=${more[1] === "previous"} />`
         : html`<${WorkloadLog} namespace=${namespace} query=${pods} />`,
-    shell: () => html`<${Shell} pod=${object} path=${path} />`,
+    shell: () =>
+      canExec === false
+        ? html`<p class="notice wait" role="alert">${t("You do not have permission to open a shell in this Pod.")}</p>`
+        : html`<${Shell} pod=${object} path=${path} />`,
   };
   const links = Object.entries(tabs).map(
     ([id, title]) => html`<a href=${objectHref(kind, namespace, name, ...(id ? [id] : []))} aria-current=${id === tab ? "page" : undefined}>${title}</a>`,
@@ -195,10 +211,12 @@ const ObjectTabs = ({ kind, object, events, tab, more }) => {
 };
 
 export const ObjectPage = ({ kind, namespace, name, tab = "", more }) => {
-  useRefresh();
+  useRefresh(5000);
   const list = useList(pathOf(kind, namespace), { fieldSelector: `metadata.name=${escapeFieldValue(name)}` }, FULL_OBJECTS);
   const events = useEvents(kind, namespace, name);
   const object = list.entries[0]?.object;
+  const path = pathOf(kind, namespace, name);
+  const draft = drafts.use()[path];
   const missing = {
     loading: () => html`<p class="muted" aria-busy="true">${t("Loading…")}</p>`,
     rejected: () => html`<p class="notice bad" role="alert">${list.error.message}</p>`,
@@ -210,5 +228,6 @@ export const ObjectPage = ({ kind, namespace, name, tab = "", more }) => {
     ${object
       ? html`<${ObjectTabs} kind=${kind} object=${object} events=${events} tab=${tab} more=${more} />`
       : (missing[list.state] ?? missing.loading)()}
+    ${!object && draft && (list.state === "ready" || list.state === "rejected") && html`<${Editor} path=${path} draft=${draft} />`}
   </div>`;
 };

@@ -2,8 +2,9 @@
 import { timeOf } from "./diagnosis.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
-import { FULL_OBJECTS, useList } from "./informer.js";
+import { disconnected, FULL_OBJECTS, useList } from "./informer.js";
 import { findKind, kinds, listHref, objectHref, pathOf } from "./kinds.js";
+import { titleOf } from "./list.js";
 import { LogTail } from "./logs.js";
 import { useMetrics } from "./metrics.js";
 import { useProblems } from "./problems.js";
@@ -34,9 +35,10 @@ const Tiles = ({ lists, namespace }) => {
   const nodes = useList(served.has("core/nodes") && "/api/v1/nodes", {}, FULL_OBJECTS);
   const usage = useMetrics("nodes");
   const pods = lists["core/pods"];
-  const used = resource => [...(usage?.values() ?? [])].reduce((sum, each) => sum + each[resource], 0);
   const hosts = oneNodePerHost(nodes.entries);
   const capacity = resource => hosts.reduce((sum, { status }) => sum + parseQuantity(status?.capacity?.[resource]), 0);
+  // The counter and the clock are not read at the same instant, so a busy host can seem to exceed its capacity.
+  const used = resource => Math.min(capacity(resource), [...usage.values()].reduce((sum, each) => sum + each[resource], 0));
   const usageTile = (title, resource, format) =>
     usage?.size > 0 &&
     capacity(resource) > 0 &&
@@ -44,7 +46,7 @@ const Tiles = ({ lists, namespace }) => {
       title=${title}
       value=${`${Math.round((100 * used(resource)) / capacity(resource))} %`}
       ratio=${used(resource) / capacity(resource)}
-      note=${t("{0} of {1}", format(used(resource)), format(capacity(resource)))}
+      note=${[t("{0} of {1}", format(used(resource)), format(capacity(resource))), hosts.length < nodes.entries.length && t("Nodes that share a host count only their Pods")].filter(Boolean).join(" · ")}
       href=${listHref(served.get("core/nodes"))}
     />`;
   const ready = nodes.entries.filter(({ object }) => object.status?.conditions?.some(({ type, status }) => type === "Ready" && status === "True"));
@@ -99,27 +101,46 @@ export const Forbidden = ({ namespace }) => html`<p class="notice wait" role="al
   ${namespace ? t("You do not have permission to list Pods in {0}.", namespace) : t("You do not have permission to list Pods in all namespaces. Enter a namespace at the top.")}
 </p>`;
 
-const Healthy = ({ partial }) => html`<div class="healthy">
+/** Says what was examined, and what was not. */
+const Scope = ({ lists, namespace, more }) => {
+  const served = kinds.use();
+  const titles = (state, predicate = () => true) =>
+    Object.keys(lists).filter(id => lists[id].state === state && served.has(id)).map(id => served.get(id)).filter(predicate).map(titleOf).join(", ");
+  const [namespaced, others, forbidden] = [titles("ready", kind => kind.namespaced), titles("ready", kind => !kind.namespaced), titles("rejected")];
+  const sentences = [
+    namespaced && (namespace ? t("Checked in the namespace {0}: {1}.", namespace, namespaced) : t("Checked in all namespaces: {0}.", namespaced)),
+    others && t("Checked in the cluster: {0}.", others),
+    forbidden && t("Not checked, because you may not list them: {0}.", forbidden),
+    more > 0 && t("{0} more objects may have problems, but were not examined.", more),
+  ];
+  return html`<p class="muted scope">${sentences.filter(Boolean).join(" ")}</p>`;
+};
+
+const Healthy = ({ children }) => html`<div class="healthy">
   <svg viewBox="0 0 48 48" width="48" height="48" aria-hidden="true"><circle cx="24" cy="24" r="21" /><path d="M15 25l6 6 12-13" /></svg>
   <div>
     <h2>${t("No problems")}</h2>
-    <p>${partial ? t("Only the resources that you have access to were checked.") : t("All nodes and workloads are ready, and nothing is stuck.")}</p>
+    ${children}
   </div>
 </div>`;
 
 const Problems = ({ groups, complete, more, lists, namespace }) => {
+  const offline = disconnected.use();
   if (lists["core/pods"].state === "rejected") {
     return html`<${Forbidden} namespace=${namespace} />`;
   }
+  const scope = html`<${Scope} lists=${lists} namespace=${namespace} more=${more} />`;
+  if (!groups.length && (!complete || offline)) {
+    return html`<p class="muted" aria-busy="true">${t("Checking the cluster…")}</p>`;
+  }
   if (!groups.length) {
-    const partial = Object.values(lists).some(({ state }) => state === "rejected");
-    return complete ? html`<${Healthy} partial=${partial} />` : html`<p class="muted" aria-busy="true">${t("Checking the cluster…")}</p>`;
+    return more ? scope : html`<${Healthy}>${scope}<//>`;
   }
   const title = groups.length === 1 ? t("1 problem") : t("{0} problems", groups.length);
   return html`<section class="problems">
     <h2>${title}</h2>
     ${groups.map(group => html`<${ProblemGroup} key=${group.key} group=${group} />`)}
-    ${more > 0 && html`<p class="muted">${t("{0} more objects may have similar problems.", more)}</p>`}
+    ${scope}
   </section>`;
 };
 

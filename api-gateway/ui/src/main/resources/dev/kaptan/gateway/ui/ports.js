@@ -1,7 +1,7 @@
 // An object's ports: how to reach them from the user's host, and their HTTP responses.
 import { useState } from "preact/hooks";
 
-import { send } from "./api.js";
+import { messageOf, send } from "./api.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { pathOf } from "./kinds.js";
@@ -63,7 +63,7 @@ const ProxyResponse = ({ path }) => {
         await readPrefix(reply, text => show(`${head}\n\n${text}`));
       }
     } catch (error) {
-      show(error.message);
+      show(messageOf(error));
     }
   };
   return html`<button onClick=${load}>${t("Show response")}</button> ${response !== null && html`<pre class="code response">${response}</pre>`}`;

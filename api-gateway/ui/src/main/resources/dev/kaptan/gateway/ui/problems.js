@@ -103,6 +103,8 @@ class DetailLoader {
 
   has = candidate => this.#cache.has(nameOf(candidate));
 
+  isForbidden = candidate => this.#cache.get(nameOf(candidate))?.isForbidden;
+
   detail = candidate => this.#cache.get(nameOf(candidate))?.detail;
 
   enqueue(candidates) {
@@ -134,7 +136,7 @@ class DetailLoader {
     } catch (error) {
       const gone = isRejection(error);
       if (gone) {
-        this.#cache.set(nameOf(candidate), { version, detail: null });
+        this.#cache.set(nameOf(candidate), { version, detail: null, isForbidden: error.code === 403 });
       }
       return gone;
     } finally {
@@ -148,7 +150,7 @@ const useDetails = candidates => {
   const [loader] = useState(() => new DetailLoader(() => rerender(count => count + 1)));
   useEffect(() => loader.enqueue(candidates));
   useEffect(() => loader.stop, []);
-  return { complete: candidates.every(loader.has), details: candidates.map(loader.detail).filter(Boolean) };
+  return { complete: candidates.every(loader.has), details: candidates.map(loader.detail).filter(Boolean), forbidden: candidates.filter(loader.isForbidden).length };
 };
 
 const controllerOf = ({ object }) => object.metadata.ownerReferences?.find(({ controller }) => controller)?.uid;
@@ -204,7 +206,7 @@ const latest = group => group.lines.reduce((last, { since = "" }) => (since > la
 
 /**
  * Returns the problems, most severe and newest first. `complete` says whether everything has loaded,
- * `more` is the number of candidates that were skipped, and `lists` holds the watched lists by kind.
+ * `more` is the number of candidates that were skipped or may not be read, and `lists` holds the watched lists by kind.
  */
 export const useProblems = namespace => {
   const served = kinds.use();
@@ -223,8 +225,8 @@ export const useProblems = namespace => {
     })
     .filter(candidate => !isIgnored(candidate));
   const read = sample(candidates);
-  const { complete, details } = useDetails(read);
+  const { complete, details, forbidden } = useDetails(read);
   const groups = grouped(details).sort((a, b) => weight(a) - weight(b) || latest(b).localeCompare(latest(a)));
   const loaded = Object.entries(lists).every(([id, { state }]) => !served.has(id) || state === "ready" || state === "rejected");
-  return { groups, complete: complete && loaded && served.size > 0, more: candidates.length - read.length, lists };
+  return { groups, complete: complete && loaded && served.size > 0, more: candidates.length - read.length + forbidden, lists };
 };

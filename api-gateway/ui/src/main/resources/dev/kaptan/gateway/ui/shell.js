@@ -1,10 +1,12 @@
 // An interactive shell in a container, over the exec subresource.
 import { useEffect, useRef, useState } from "preact/hooks";
 
-import { openSocket, request } from "./api.js";
+import { isRejection, messageOf, openSocket, request } from "./api.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { containersOf, defaultContainer } from "./logs.js";
+import { isOwnServer } from "./resume.js";
+import { sleep } from "./time.js";
 import { token } from "./token.js";
 import { loadTerminal, openTerminal } from "./terminal.js";
 
@@ -24,6 +26,11 @@ const REPLY = /^\x1b(\[[?>]?[\d;]*[cnR]$|P[01]\$r)/;
 /** Long pastes are split into messages of this size. */
 const MAX_MESSAGE_BYTES = 16_384;
 
+const RECONNECT_DELAY_MS = 2000;
+
+/** Leaves the alternate screen, and resets the modes that the last program may have set. */
+const NEW_SHELL = "\x1b[?1047l\x1b[!p\r\n";
+
 const COMMAND = ["sh", "-c", "TERM=xterm-256color; export TERM; command -v bash >/dev/null && exec bash; exec sh"];
 
 const urlOf = (path, container) => {
@@ -32,23 +39,22 @@ const urlOf = (path, container) => {
   return new URL(`${path}/exec?${query}`, location.href);
 };
 
-/** Browsers hide why a WebSocket was rejected. A plain request fails for the same reason. */
-const rejectionReason = async url => {
-  try {
-    await request(url);
-  } catch (error) {
-    return error.code === 400 && error.message.includes("Upgrade") ? "" : error.message;
-  }
-  return "";
-};
+/** Browsers hide why a WebSocket was rejected. A plain request fails for the same reason. Returns null if a retry may succeed. */
+const rejectionReason = url =>
+  request(url).then(
+    () => null,
+    error => (isRejection(error) && !(error.code === 400 && error.message.includes("Upgrade")) ? error.message : null),
+  );
 
-/** Connects the terminal and returns a function that disconnects it. A message's first byte is its channel. */
-const connect = (path, container, terminal, setMessage) => {
-  const url = urlOf(path, container);
+/**
+ * Runs one shell in the terminal until the signal aborts. Returns why it has exited, or null if the connection failed.
+ * A message's first byte is its channel.
+ */
+const runShell = async (url, terminal, signal, onOpen) => {
   const socket = openSocket(url, "v5.channel.k8s.io");
   const encoder = new TextEncoder();
   let opened = false;
-  let reason = "";
+  let reason = null;
   const send = (channel, text) => {
     const bytes = encoder.encode(text);
     for (let offset = 0; offset < bytes.length && socket.readyState === WebSocket.OPEN; offset += MAX_MESSAGE_BYTES) {
@@ -56,10 +62,13 @@ const connect = (path, container, terminal, setMessage) => {
     }
   };
   const resize = () => send(RESIZE, JSON.stringify({ Width: terminal.cols, Height: terminal.rows }));
-  terminal.onResize(resize);
-  terminal.onData(text => (socket.bufferedAmount < MAX_BUFFERED_REPLY_BYTES || !REPLY.test(text)) && send(STDIN, text));
+  const listeners = [
+    terminal.onResize(resize),
+    terminal.onData(text => (socket.bufferedAmount < MAX_BUFFERED_REPLY_BYTES || !REPLY.test(text)) && send(STDIN, text)),
+  ];
   socket.onopen = () => {
     opened = true;
+    onOpen();
     resize();
   };
   socket.onmessage = ({ data }) => {
@@ -72,23 +81,47 @@ const connect = (path, container, terminal, setMessage) => {
       terminal.write(bytes);
     }
   };
-  socket.onclose = async () => setMessage([t("The shell has exited."), opened ? reason : await rejectionReason(url)].filter(Boolean).join(" "));
-  return () => {
-    socket.onclose = null;
-    socket.onmessage = null;
-    socket.close();
-  };
+  const disconnect = () => Object.assign(socket, { onmessage: null }).close();
+  signal.addEventListener("abort", disconnect);
+  await new Promise(resolve => (socket.onclose = resolve));
+  signal.removeEventListener("abort", disconnect);
+  listeners.forEach(listener => listener.dispose());
+  return opened || signal.aborted ? reason : rejectionReason(url);
 };
 
 /** Ctrl-W deletes a word in a shell, but closes the browser tab. */
 const confirmUnload = event => event.preventDefault();
+
+/** Starts a new shell whenever the connection was lost, until one exits. */
+const keepConnected = async (url, terminal, signal, setMessage) => {
+  let hasRun = false;
+  const onOpen = () => {
+    addEventListener("beforeunload", confirmUnload, { signal });
+    setMessage(hasRun ? t("Reconnected. This is a new shell.") : "");
+    terminal.write(hasRun ? NEW_SHELL : "");
+    hasRun = true;
+  };
+  for (let isRetry = false; !signal.aborted; isRetry = true) {
+    const reason = (!isRetry || (await isOwnServer())) && !signal.aborted ? await runShell(url, terminal, signal, onOpen) : null;
+    if (signal.aborted) {
+      return;
+    }
+    removeEventListener("beforeunload", confirmUnload);
+    if (reason !== null) {
+      setMessage(`${t("The shell has exited.")} ${reason}`);
+      return;
+    }
+    setMessage(t("The shell was disconnected. Reconnecting…"));
+    await sleep(RECONNECT_DELAY_MS, signal);
+  }
+};
 
 const Session = ({ path, container, onEscape }) => {
   const [message, setMessage] = useState("");
   const box = useRef();
   const [loaded, setLoaded] = useState(false);
   useEffect(() => {
-    Promise.all([loadTerminal(), token.fresh()]).then(() => setLoaded(true), error => setMessage(error.message));
+    Promise.all([loadTerminal(), token.fresh()]).then(() => setLoaded(true), error => setMessage(messageOf(error)));
   }, []);
   useEffect(() => {
     if (!loaded) {
@@ -98,14 +131,10 @@ const Session = ({ path, container, onEscape }) => {
     if (!document.activeElement?.matches("select")) {
       terminal.focus();
     }
-    const disconnect = connect(path, container, terminal, text => {
-      removeEventListener("beforeunload", confirmUnload);
-      setMessage(text);
-    });
-    addEventListener("beforeunload", confirmUnload);
+    const abort = new AbortController();
+    keepConnected(urlOf(path, container), terminal, abort.signal, setMessage);
     return () => {
-      removeEventListener("beforeunload", confirmUnload);
-      disconnect();
+      abort.abort();
       terminal.dispose();
     };
   }, [loaded]);

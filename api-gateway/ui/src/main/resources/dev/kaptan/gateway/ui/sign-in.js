@@ -1,10 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
 
 import { ApiError, isRejection, json } from "./api.js";
+import { loadDrafts } from "./drafts.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
 import { discover } from "./kinds.js";
+import { prepareResumption } from "./resume.js";
 import { endSession, session } from "./session.js";
+import { setPersistentValues } from "./store.js";
 import { completeLogin, isLinkOnly, isLoginResponse, LoginError, logOut, providerName, startLogin, token } from "./token.js";
 
 const whoAmI = async () => {
@@ -15,19 +18,27 @@ const whoAmI = async () => {
 
 const RETRY_DELAY_MS = 1000;
 
+/** Browsers cannot send other characters in a header. */
+const SENDABLE = /^[\x20-\x7e\xa0-\xff]*$/;
+
 /**
  * Signs in with a token, or with the connection's client certificate. Retries if the server is unreachable,
  * because that says nothing about the token.
  */
-const signIn = async bearerToken => {
+const signIn = async (bearerToken, reason) => {
+  if (!SENDABLE.test(bearerToken ?? "")) {
+    endSession("unknown");
+    return;
+  }
   token.set(bearerToken);
   try {
     // The overview needs both. A failed discovery is retried later.
-    const [user] = await Promise.all([whoAmI(), discover().catch(() => {})]);
-    session.set({ state: "in", user });
+    const [user, drafts] = await Promise.all([whoAmI(), prepareResumption(), discover().catch(() => {})]);
+    loadDrafts(user.username, drafts);
+    session.set({ state: "in", user, reason });
   } catch (error) {
     if (isRejection(error)) {
-      endSession(token.get() ? "unknown" : undefined, token.get() && error.code === 400 ? error.message : undefined);
+      endSession(reason ?? (token.get() ? "unknown" : undefined), token.get() && error.code === 400 ? error.message : undefined);
       return;
     }
     session.set({ state: "starting", retrying: true });
@@ -37,22 +48,27 @@ const signIn = async bearerToken => {
   }
 };
 
-const CODE = /^#code=([\w-]+)$/;
+const CODE = /^#code=[\w-]+(&|$)/;
 
 /** Whether the URL is a sign-in link. */
 export const hasLoginCode = () => CODE.test(location.hash);
 
-/** The code works once, and is in the URL fragment, which browsers never send. */
-const redeemCode = async () => {
-  const [, code] = CODE.exec(location.hash);
-  history.replaceState(null, "", "#/");
-  endSession();
+/**
+ * The code works once, and is in the URL fragment, which browsers never send. resume.js adds the page and the settings.
+ * If the link does not work, the tab stays signed in, and on the page that it showed.
+ */
+const redeemCode = async shown => {
+  const link = new URLSearchParams(location.hash.slice(1));
+  history.replaceState(null, "", shown);
   try {
-    token.set((await json("session", { method: "POST", bearerToken: code })).token);
-    return true;
+    const issued = await json("session", { method: "POST", bearerToken: link.get("code") });
+    endSession();
+    setPersistentValues(link);
+    history.replaceState(null, "", link.get("page")?.startsWith("#") ? link.get("page") : shown);
+    await signIn(issued.token);
   } catch (error) {
-    endSession(error instanceof ApiError ? "used" : "unreachable");
-    return false;
+    const reason = error instanceof ApiError ? "used" : "unreachable";
+    await (token.get() ? signIn(token.get(), reason) : endSession(reason));
   }
 };
 
@@ -71,11 +87,17 @@ const returnFromProvider = async () => {
   }
 };
 
-export const startSession = async () => {
-  if (isLoginResponse() ? await returnFromProvider() : !hasLoginCode() || (await redeemCode())) {
+/** `shown` is the fragment of the page that the tab has shown so far. */
+export const startSession = async (shown = "#/") => {
+  if (hasLoginCode()) {
+    await redeemCode(shown);
+  } else if (!isLoginResponse() || (await returnFromProvider())) {
     await signIn(token.get());
   }
 };
+
+// resume.js forgets its key while the page is in the browser's history.
+addEventListener("pageshow", ({ persisted }) => persisted && isLinkOnly && location.reload());
 
 export const signOut = async () => {
   const ended = logOut();
@@ -88,6 +110,14 @@ const reasons = {
   unknown: () => t("The token is invalid or has expired."),
   used: () => t("This link has already been used or has expired. kaptan ui prints a new one."),
   unreachable: () => t("Cannot reach the server."),
+};
+
+/** Says that a link did not work in a tab that is signed in. */
+export const LinkNotice = () => {
+  const { reason, ...current } = session.use();
+  return reason && html`<p class="notice wait banner" role="alert">
+    ${reasons[reason]()} ${t("You are still signed in.")} <button onClick=${() => session.set(current)}>${t("Close")}</button>
+  </p>`;
 };
 
 const COMMANDS = `kubectl create serviceaccount me

@@ -27,9 +27,27 @@ export const createStore = value => {
   return { get: () => value, set, subscribe, use };
 };
 
+const persistent = new Map();
+
 /** A store that keeps its value in localStorage. */
 export const persistentStore = (name, defaultValue) => {
   const stored = createStore(localStorage.getItem(name) ?? defaultValue);
   stored.subscribe(() => localStorage.setItem(name, stored.get()));
+  persistent.set(name, stored);
   return stored;
+};
+
+export const persistentValues = () => Object.fromEntries([...persistent].map(([name, stored]) => [name, stored.get()]));
+
+/** Sets the persistent stores that have one of these URLSearchParams. */
+export const setPersistentValues = values => values.forEach((value, name) => persistent.get(name)?.set(value));
+
+/** Like useState, but Back and a reload restore the value. */
+export const useHistoryState = (name, defaultValue) => {
+  const [value, setValue] = useState(history.state?.[name] ?? defaultValue);
+  const set = next => {
+    setValue(next);
+    history.replaceState({ ...history.state, [name]: next }, "");
+  };
+  return [value, set];
 };

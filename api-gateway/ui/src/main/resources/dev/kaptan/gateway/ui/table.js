@@ -1,8 +1,8 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 
 import { html } from "./html.js";
 import { t } from "./i18n.js";
-import { idOf, keyOf } from "./kinds.js";
+import { idOf } from "./kinds.js";
 import { useRefresh } from "./time.js";
 
 const ROW_HEIGHT = 34;
@@ -15,8 +15,10 @@ const CHECKBOX_COLUMN_CHARS = 4;
 
 const collator = new Intl.Collator(undefined, { numeric: true });
 
-const nameOf = ({ object }) => keyOf(object);
-const byName = (a, b) => (nameOf(a) < nameOf(b) ? -1 : 1);
+const byName = (a, b) => (a.key < b.key ? -1 : 1);
+
+/** Cells without a number come last. */
+const byNumber = ([a], [b]) => a - b || Number.isNaN(a) - Number.isNaN(b);
 
 const sorted = (entries, column, descending) => {
   if (!column) {
@@ -24,7 +26,7 @@ const sorted = (entries, column, descending) => {
   }
   const key = column.order ?? column.text;
   const keyed = entries.map(entry => [key(entry), entry]);
-  const compare = column.order ? ([a], [b]) => a - b : ([a], [b]) => collator.compare(a, b);
+  const compare = column.order ? byNumber : ([a], [b]) => collator.compare(a, b);
   keyed.sort(descending ? (a, b) => compare(b, a) : compare);
   return keyed.map(([, entry]) => entry);
 };
@@ -35,42 +37,48 @@ const widthOf = (column, entries) => {
   for (let i = 0; i < entries.length; i += step) {
     longest = Math.max(longest, column.text(entries[i]).length);
   }
-  return Math.min(MAX_COLUMN_CHARS, Math.max(MIN_COLUMN_CHARS, longest)) + 3;
+  return Math.min(column.maxChars ?? MAX_COLUMN_CHARS, Math.max(MIN_COLUMN_CHARS, longest)) + 3;
 };
 
-/** Shortcuts are disabled while the user types, and with modifier keys. */
+/** Shortcuts are disabled while the user types or a terminal is opening, and with modifier keys. */
 export const isTyping = event =>
-  event.target.closest?.("input:not([type=checkbox]), textarea, select, dialog") || event.ctrlKey || event.metaKey || event.altKey;
+  event.target.closest?.("input:not([type=checkbox]), textarea, select, dialog") || document.querySelector(".terminal-box:empty") || event.ctrlKey || event.metaKey || event.altKey;
 
-const useKeys = (active, rows, cursor, setCursor, hrefOf, toggle) =>
-  useEffect(() => {
-    if (!active) {
-      return undefined;
-    }
-    const steps = { ArrowDown: 1, j: 1, ArrowUp: -1, k: -1, PageDown: 20, PageUp: -20 };
+const STEPS = { j: 1, k: -1 };
+const SCROLLING_STEPS = { ...STEPS, ArrowDown: 1, ArrowUp: -1, PageDown: 20, PageUp: -20 };
+
+/**
+ * Handles the keys of the table that has the focus, or else of the page's first. Moving the cursor takes the focus,
+ * because Space and Enter would otherwise go to the link or checkbox that was clicked last.
+ */
+const useKeys = ({ box, scrolls, row, move, open, toggle }) =>
+  useLayoutEffect(() => {
     const onKeyDown = event => {
-      if (isTyping(event)) {
+      const focused = event.target.closest?.(".data-table");
+      if (isTyping(event) || box.current !== (focused ?? document.querySelector(".data-table"))) {
         return;
       }
-      if (steps[event.key]) {
+      const step = (scrolls || focused ? SCROLLING_STEPS : STEPS)[event.key];
+      const action = { " ": toggle, Enter: open }[event.key];
+      const isTaken = event.target.closest?.(event.key === " " ? "button, input, summary" : "a, button, summary");
+      if (step) {
         event.preventDefault();
-        setCursor(Math.max(0, Math.min(rows.length - 1, cursor + steps[event.key])));
-      } else if (event.key === " " && toggle && rows[cursor] && !event.target.closest?.("a, button, input, summary")) {
+        box.current.focus();
+        move(step);
+      } else if (action && row && !isTaken) {
         event.preventDefault();
-        toggle(rows[cursor]);
-      } else if (event.key === "Enter" && rows[cursor] && !event.target.closest?.("a, button")) {
-        location.hash = hrefOf(rows[cursor]);
+        action(row);
       }
     };
     addEventListener("keydown", onKeyDown);
     return () => removeEventListener("keydown", onKeyDown);
-  }, [active, rows, cursor, toggle]);
+  });
 
 const Cell = ({ column, entry, href }) => {
   const text = column.text(entry);
   const severity = column.severity?.(text);
   const inner = severity ? html`<span class=${`state ${severity}`}>${text}</span>` : text;
-  return html`<td title=${text.length > 20 ? text : undefined} class=${column.order ? "number" : ""}>
+  return html`<td title=${text.length > 20 ? text : undefined} class=${column.order ? "number" : ""} style=${column.maxChars && { maxWidth: `${column.maxChars}ch` }}>
     ${href ? html`<a href=${href}>${inner}</a>` : inner}
   </td>`;
 };
@@ -80,18 +88,22 @@ const Checkbox = ({ label, checked, indeterminate = false, onChange }) => html`<
 const isSelected = (selected, { object }) => selected.has(idOf(object));
 
 /**
- * A virtualized table. A column has a `title` and a `text` function, and optionally a numeric `order` and a `severity`.
- * `keys` enables keyboard navigation. `sortedBy` is the title of the initial sort column; the default is the name.
+ * A virtualized table. A column has a `title` and a `text` function, and optionally a numeric `order`, a `severity` and `maxChars`.
+ * `predicate` filters the entries, which are sorted only once. `scrolls` says that the arrow keys are the table's, not the page's.
+ * `sortedBy` is the title of the initial sort column; the default is the name.
  * Rows can be selected if `selected`, a set of IDs, and `setSelected` are given.
  */
-export const Table = ({ columns, entries, hrefOf, keys = false, sortedBy = null, selected, setSelected }) => {
+export const Table = ({ columns, entries, hrefOf, predicate, scrolls = false, sortedBy = null, selected, setSelected }) => {
   useRefresh();
   const box = useRef();
   const [view, setView] = useState({ top: 0, height: 900 });
   const [order, setOrder] = useState({ title: sortedBy, descending: false });
-  const [cursor, setCursor] = useState(-1);
+  // The cursor stays on its object. If that is gone, the next move starts at its last position.
+  const [position, setPosition] = useState({ key: null, index: -1 });
   const column = columns.find(({ title }) => title === order.title);
-  const rows = useMemo(() => sorted(entries, column, order.descending), [entries, order, columns.length]);
+  const all = useMemo(() => sorted(entries, column, order.descending), [entries, order, columns.length]);
+  const rows = useMemo(() => (predicate ? all.filter(predicate) : all), [all, predicate]);
+  const cursor = useMemo(() => (position.key ? rows.findIndex(({ key }) => key === position.key) : -1), [rows, position]);
   const widths = useMemo(() => columns.map(each => widthOf(each, entries)), [entries, columns.length]);
   const updateView = () => setView({ top: box.current.scrollTop, height: box.current.clientHeight });
   useEffect(() => {
@@ -102,12 +114,20 @@ export const Table = ({ columns, entries, hrefOf, keys = false, sortedBy = null,
   useEffect(() => {
     const { scrollTop, clientHeight } = box.current;
     const at = cursor * ROW_HEIGHT;
-    if (cursor >= 0 && (at < scrollTop || at + 2 * ROW_HEIGHT > scrollTop + clientHeight)) {
+    if (cursor >= 0 && document.activeElement === box.current && (at < scrollTop || at + 2 * ROW_HEIGHT > scrollTop + clientHeight)) {
       box.current.scrollTop = at - clientHeight / 2;
     }
-  }, [cursor]);
-  const toggle = entry => setSelected(current => current.symmetricDifference(new Set([idOf(entry.object)])));
-  useKeys(keys, rows, cursor, setCursor, hrefOf, selected && toggle);
+  }, [position]);
+  const moveTo = index => rows[index] && setPosition({ key: rows[index].key, index });
+  const move = step => moveTo(Math.max(0, Math.min(rows.length - 1, cursor < 0 ? position.index : cursor + step)));
+  const toggle = entry => {
+    moveTo(rows.indexOf(entry));
+    setSelected(current => current.symmetricDifference(new Set([idOf(entry.object)])));
+  };
+  const open = entry => {
+    location.hash = hrefOf(entry);
+  };
+  useKeys({ box, scrolls, row: rows[cursor], move, open, toggle: selected && toggle });
 
   // A filter may leave fewer rows than the scroll position implies.
   const highest = Math.min(Math.floor(view.top / ROW_HEIGHT), rows.length - Math.floor(view.height / ROW_HEIGHT));
@@ -120,14 +140,10 @@ export const Table = ({ columns, entries, hrefOf, keys = false, sortedBy = null,
       <button onClick=${() => setOrder({ title, descending: title === order.title && !order.descending })}>${title}</button>
     </th>`;
   };
-  const open = (event, entry) => {
-    if (!event.target.closest("a, .select") && getSelection().isCollapsed) {
-      location.hash = hrefOf(entry);
-    }
-  };
-  const selectedCount = selected && rows.filter(entry => isSelected(selected, entry)).length;
+  const click = (event, entry) => !event.target.closest("a, .select") && getSelection().isCollapsed && open(entry);
+  const selectedCount = selected?.size ? rows.filter(entry => isSelected(selected, entry)).length : 0;
   const toggleAll = () => setSelected(new Set(selectedCount === rows.length ? [] : rows.map(({ object }) => idOf(object))));
-  return html`<div class="data-table" ref=${box} onScroll=${updateView}>
+  return html`<div class="data-table" hidden=${!rows.length} tabindex="0" ref=${box} onScroll=${updateView}>
     <table aria-rowcount=${rows.length}>
       <colgroup>${selected && html`<col class="select" />`}${widths.map(width => html`<col style=${{ width: `${((100 * width) / total).toFixed(2)}%`, minWidth: `${width}ch` }} />`)}</colgroup>
       <thead>
@@ -140,9 +156,9 @@ export const Table = ({ columns, entries, hrefOf, keys = false, sortedBy = null,
         <tr key="above" aria-hidden="true" style=${{ height: `${first * ROW_HEIGHT}px` }}></tr>
         ${rows.slice(first, last).map(
           (entry, index) => html`<tr
-            key=${nameOf(entry)}
+            key=${entry.key}
             class=${first + index === cursor ? "cursor" : ""}
-            onClick=${event => open(event, entry)}
+            onClick=${event => click(event, entry)}
           >
             ${selected && html`<td class="select"><${Checkbox} label=${entry.object.metadata.name} checked=${isSelected(selected, entry)} onChange=${() => toggle(entry)} /></td>`}
             ${columns.map((each, at) => html`<${Cell} column=${each} entry=${entry} href=${at === 0 ? hrefOf(entry) : undefined} />`)}

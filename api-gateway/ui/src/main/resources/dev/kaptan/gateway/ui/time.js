@@ -34,10 +34,16 @@ export const formatDuration = milliseconds => {
   return seconds < 2 * YEAR ? `${Math.floor(seconds / DAY)}d` : twoUnits(seconds, YEAR, "y", DAY, "d");
 };
 
+const UNITS = { s: 1, m: MINUTE, h: HOUR, d: DAY, y: YEAR };
+
+/** Parses the result of formatDuration. Returns NaN for any other text. */
+export const parseDuration = text =>
+  /^(\d+[smhdy])+$/.test(text) ? [...text.matchAll(/(\d+)(\D)/g)].reduce((sum, [, number, unit]) => sum + 1000 * number * UNITS[unit], 0) : NaN;
+
 export const age = timestamp => (timestamp ? formatDuration(Date.now() - Date.parse(timestamp)) : "");
 
 /** Renders a component periodically, so that ages stay current. */
-export const useRefresh = (milliseconds = 10_000) => {
+export const useRefresh = (milliseconds = 1000) => {
   const [, rerender] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => rerender(count => count + 1), milliseconds);

@@ -1,15 +1,18 @@
 // Shows an object as YAML. An edit is dry-run on the server and shown as a diff before it is applied.
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { request, withQuery, yaml } from "./api.js";
-import { changes } from "./diff.js";
+import { messageOf, yaml } from "./api.js";
+import { ConfirmDialog } from "./confirm-dialog.js";
+import { drafts, setDraft } from "./drafts.js";
+import { apply, editable, preview } from "./edit.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
+import { withMetadata } from "./merge.js";
 
 const MAX_HIGHLIGHTED_LINES = 3000;
 
 /** Like kubectl, hides managedFields. */
-const withoutManagedFields = text => text.replace(/^ {2}managedFields:\n(?: {2}(?:-| ).*\n)*/m, "");
+const withoutManagedFields = text => withMetadata(text, { managedFields: undefined }) ?? text;
 
 const Highlighted = ({ text }) => {
   const all = text.split("\n");
@@ -26,65 +29,93 @@ const Changes = ({ lines }) => html`<pre class="code diff">${lines.map(
   line => (line ? html`<span class=${{ "+": "added", "-": "removed" }[line.sign] ?? ""}>${line.sign} ${line.text}${"\n"}</span>` : html`<span class="muted">⋯${"\n"}</span>`),
 )}</pre>`;
 
-/** Reloads the object when `version` changes, but never replaces a draft. */
-export const Yaml = ({ path, version, canEdit }) => {
+const Conflicts = ({ conflicts }) => html`<p class="notice wait" role="alert">${t("Someone else has changed the same fields. Choose which values go into your draft.")}</p>
+  ${conflicts.map(
+    ({ path, mine, theirs }) => html`<section class="conflict">
+      <h2>${path}</h2>
+      <figure><figcaption>${t("Your draft")}</figcaption><pre class="code mine">${mine ?? t("(removed)")}</pre></figure>
+      <figure><figcaption>${t("In the cluster")}</figcaption><pre class="code theirs">${theirs ?? t("(removed)")}</pre></figure>
+    </section>`,
+  )}`;
+
+/** Without autocomplete, the browser does not save the text to disk with its session. */
+const TextBox = ({ text, onInput, hidden }) => {
+  const box = useRef();
+  useLayoutEffect(() => box.current.setSelectionRange(0, 0), []);
+  useLayoutEffect(() => box.current.focus({ preventScroll: true }), [hidden]);
+  return html`<textarea ref=${box} class="code" hidden=${hidden} spellcheck=${false} autocomplete="off" autocapitalize="off" aria-label="YAML" value=${text} onInput=${event => onInput(event.target.value)}></textarea>`;
+};
+
+/** Edits a draft. `outcome` is the preview of its current text, or its conflicts. */
+export const Editor = ({ path, draft }) => {
+  const [result, setResult] = useState({});
+  const [busy, setBusy] = useState(false);
+  const [discarding, setDiscarding] = useState(false);
+  const { outcome, error, isNew } = result.draft === draft ? result : {};
+  const attempt = async (of, step) => {
+    setBusy(true);
+    setResult({ draft: of, ...(await step().catch(caught => ({ error: messageOf(caught) }))) });
+    setBusy(false);
+  };
+  const show = of => attempt(of, async () => ({ outcome: await preview(path, of) }));
+  const choose = chosen => {
+    setDraft(path, chosen);
+    show(chosen);
+  };
+  const discard = () => setDraft(path, undefined);
+  const submit = () =>
+    attempt(draft, async () => {
+      const next = await apply(path, draft, outcome);
+      if (!next) {
+        discard();
+      }
+      return { outcome: next, isNew: Boolean(next?.lines) };
+    });
+  const confirmation = { title: t("Discard"), text: t("Discards your changes. This cannot be undone."), danger: true, run: discard };
+  // No other button takes the place of the first, so a double click cannot apply anything.
+  return html`<div class="yaml">
+    <div class="bar">
+      <button id="preview" class=${outcome ? "" : "main"} disabled=${busy || Boolean(outcome)} onClick=${() => show(draft)}>${t("Show changes")}</button>
+      ${outcome?.lines && html`<button id="apply" class="main" disabled=${busy || !outcome.lines.length} onClick=${submit}>${t("Apply")}</button>`}
+      ${outcome?.conflicts &&
+      html`<button id="mine" onClick=${() => choose(outcome.mine)}>${t("Keep my values")}</button>
+        <button id="theirs" onClick=${() => choose(outcome.theirs)}>${t("Take the cluster's values")}</button>`}
+      ${outcome && html`<button id="continue" disabled=${busy} onClick=${() => setResult({})}>${t("Continue editing")}</button>`}
+      <button id="discard" class="last" disabled=${busy} onClick=${() => (draft.text === draft.base ? discard() : setDiscarding(true))}>${t("Discard")}</button>
+    </div>
+    ${error && html`<p class="notice bad" role="alert">${error}</p>`}
+    ${isNew && html`<p class="notice wait" role="alert">${t("Nothing was applied, because the object has changed. Review the changes again.")}</p>`}
+    ${outcome?.conflicts && html`<${Conflicts} conflicts=${outcome.conflicts} />`}
+    ${outcome?.lines && (outcome.lines.length ? html`<${Changes} lines=${outcome.lines} />` : html`<p class="muted">${t("No changes.")}</p>`)}
+    <${TextBox} key="text" text=${draft.text} hidden=${Boolean(outcome)} onInput=${text => setDraft(path, { ...draft, text })} />
+    ${discarding && html`<${ConfirmDialog} action=${confirmation} close=${() => setDiscarding(false)} />`}
+  </div>`;
+};
+
+/** Reloads the object when `version` changes. */
+const Viewer = ({ path, version, canEdit }) => {
   const [text, setText] = useState("");
-  const [draft, setDraft] = useState(null);
-  const [diff, setDiff] = useState(null);
   const [error, setError] = useState(null);
   useEffect(() => {
     const abort = new AbortController();
     yaml(path, { signal: abort.signal }).then(
-      read => setText(withoutManagedFields(read)),
-      caught => abort.signal.aborted || setError(caught.message),
+      read => {
+        setText(withoutManagedFields(read));
+        setError(null);
+      },
+      caught => abort.signal.aborted || setError(messageOf(caught)),
     );
     return () => abort.abort();
   }, [path, version]);
-
-  const put = (query, send) => send(withQuery(path, { fieldValidation: "Strict", ...query }), { method: "PUT", body: draft, type: "application/yaml" });
-  const attempt = async step => {
-    setError(null);
-    try {
-      await step();
-    } catch (caught) {
-      setError(caught.message);
-    }
-  };
-  const preview = () =>
-    attempt(async () => setDiff(changes(text, withoutManagedFields(await put({ dryRun: "All" }, yaml)))));
-  const apply = () =>
-    attempt(async () => {
-      await put({}, request);
-      setDraft(null);
-      setDiff(null);
-    });
-  const cancel = () => {
-    setDraft(null);
-    setDiff(null);
-    setError(null);
-  };
-
-  const buttons = () => {
-    if (draft === null) {
-      return canEdit && html`<button onClick=${() => setDraft(text)}>${t("Edit")}</button>`;
-    }
-    return html`${diff
-        ? html`<button class="main" disabled=${!diff.length} onClick=${apply}>${t("Apply")}</button>
-            <button onClick=${() => setDiff(null)}>${t("Continue editing")}</button>`
-        : html`<button class="main" onClick=${preview}>${t("Show changes")}</button>`}
-      <button onClick=${cancel}>${t("Cancel")}</button>`;
-  };
-  const body = () => {
-    if (draft === null) {
-      return html`<pre class="code"><${Highlighted} text=${text} /></pre>`;
-    }
-    if (!diff) {
-      return html`<textarea class="code" spellcheck="false" aria-label="YAML" value=${draft} onInput=${event => setDraft(event.target.value)}></textarea>`;
-    }
-    return diff.length ? html`<${Changes} lines=${diff} />` : html`<p class="muted">${t("No changes.")}</p>`;
-  };
+  const edit = () => setDraft(path, { base: editable(text), text: editable(text) });
   return html`<div class="yaml">
-    <div class="bar">${buttons()}</div>
-    ${error && html`<p class="notice bad" role="alert">${error}</p>`} ${body()}
+    <div class="bar">${canEdit && text && html`<button id="edit" onClick=${edit}>${t("Edit")}</button>`}</div>
+    ${error && html`<p class="notice bad" role="alert">${error}</p>`}
+    <pre class="code"><${Highlighted} text=${text} /></pre>
   </div>`;
+};
+
+export const Yaml = ({ path, version, canEdit }) => {
+  const draft = drafts.use()[path];
+  return draft ? html`<${Editor} path=${path} draft=${draft} />` : html`<${Viewer} path=${path} version=${version} canEdit=${canEdit} />`;
 };
