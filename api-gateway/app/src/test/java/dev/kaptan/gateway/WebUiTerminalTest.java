@@ -48,7 +48,7 @@ class WebUiTerminalTest {
     }
 
     @Test
-    void worksWithoutTls() throws Exception {
+    void worksAndReconnectsWithoutTls() throws Exception {
         cluster.visit((browser, attempt) -> {
             var ui =
                     "http://kaptan-1.localhost:%d/ui/#"
@@ -57,6 +57,8 @@ class WebUiTerminalTest {
             browser.awaitText(".overview", "Overview");
             browser.open(URI.create(ui + "/object/core/pods/default/web/shell"));
             browser.awaitText(SCREEN, "$");
+            cluster.cutConnections();
+            browser.awaitText(".shell", "Reconnected. This is a new shell.");
         });
     }
 
