@@ -74,7 +74,9 @@ class WebUiMatchesKubectlTest {
             confirm();
             compare(plural, "rollout", "undo", plural + "/web", "--to-revision=1");
         }
-        assertThat(state(ours, "deployments").toString()).contains("cause 1").doesNotContain("cause 2");
+        assertThat(state(ours, "deployments").toString())
+                .contains("cause 1")
+                .doesNotContain("cause 2");
     }
 
     private void pausedDeployment() throws Exception {
@@ -188,7 +190,9 @@ class WebUiMatchesKubectlTest {
 
     private void compare(String plural, String... command) throws Exception {
         kubectl(twins, command).orThrow();
-        assertThat((Object) state(ours, plural)).as("%s", List.of(command)).isEqualTo(state(twins, plural));
+        assertThat((Object) state(ours, plural))
+                .as("%s", List.of(command))
+                .isEqualTo(state(twins, plural));
     }
 
     /** Returns the objects without what differs between twins. */
@@ -208,10 +212,11 @@ class WebUiMatchesKubectlTest {
                                         "resourceVersion",
                                         "generateName",
                                         "namespace")));
-        return Json.parse(items.toString()
-                .replaceAll("[\\da-f]{8}(-[\\da-f]+){4}", "UID")
-                .replaceAll("\\d{4}-\\d\\d-\\d\\dT[^\"]+", "TIME")
-                .replaceAll("-manual-\\w{5}", "-manual-"));
+        return Json.parse(
+                items.toString()
+                        .replaceAll("[\\da-f]{8}(-[\\da-f]+){4}", "UID")
+                        .replaceAll("\\d{4}-\\d\\d-\\d\\dT[^\"]+", "TIME")
+                        .replaceAll("-manual-\\w{5}", "-manual-"));
     }
 
     private JsonNode nodeSpec(String name) throws Exception {

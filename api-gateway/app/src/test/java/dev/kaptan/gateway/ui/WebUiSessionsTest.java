@@ -101,12 +101,12 @@ class WebUiSessionsTest {
     }
 
     /** An open page, which encrypts as {@code resume.js} does. */
-    private record Page(String token, SecretKeySpec key) {
+    private record Tab(String token, SecretKeySpec key) {
 
-        static Page of(WebUiSessions sessions, String code) {
+        static Tab of(WebUiSessions sessions, String code) {
             var token = sessions.redeemCode(code);
             var key = Base64.getDecoder().decode(sessions.describe(token).path("key").asString());
-            return new Page(token, new SecretKeySpec(key, "AES"));
+            return new Tab(token, new SecretKeySpec(key, "AES"));
         }
 
         byte[] request(String drafts) throws GeneralSecurityException {
@@ -115,7 +115,7 @@ class WebUiSessionsTest {
             return ByteBuffer.allocate(12 + sealed.length).put(nonce).put(sealed).array();
         }
 
-        Page resume(WebUiSessions sessions, byte[] request) throws GeneralSecurityException {
+        Tab resume(WebUiSessions sessions, byte[] request) throws GeneralSecurityException {
             var response = sessions.resume(token, request);
             var cipher = cipher(Cipher.DECRYPT_MODE, response);
             cipher.updateAAD(request, 0, 12);
@@ -131,9 +131,9 @@ class WebUiSessionsTest {
         }
     }
 
-    private Page signIn() {
+    private Tab signIn() {
         var first = restarted("scope");
-        return Page.of(first, first.issueCode(ada));
+        return Tab.of(first, first.issueCode(ada));
     }
 
     private static void assertUnauthorized(ThrowingCallable call) {

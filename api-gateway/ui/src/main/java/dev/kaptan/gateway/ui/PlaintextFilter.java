@@ -11,7 +11,7 @@ import java.io.IOException;
 /**
  * Admits a request without TLS to the API only with the token of a login link. Such a token ends
  * with this process, so it is worthless to whoever binds the port next. Resuming a login takes a
- * {@link PageKey} too.
+ * {@link LoginKey} too.
  */
 public final class PlaintextFilter implements RequestFilter {
 

@@ -44,12 +44,12 @@ final class ResumableLogins {
     /**
      * @param nonces those of the requests that have resumed this login
      */
-    record Resumable(SessionUser sessionUser, PageKey key, Set<ByteBuffer> nonces) {
+    record Resumable(SessionUser sessionUser, LoginKey key, Set<ByteBuffer> nonces) {
 
         /** Rejects a request that was recorded and is sent again. */
         synchronized void requireFirstUse(byte[] request) {
             if (nonces.size() >= MAX_RESUMPTIONS
-                    || !nonces.add(ByteBuffer.wrap(PageKey.nonceOf(request)))) {
+                    || !nonces.add(ByteBuffer.wrap(LoginKey.nonceOf(request)))) {
                 throw ApiException.unauthorized();
             }
         }
@@ -86,13 +86,13 @@ final class ResumableLogins {
     }
 
     /** Returns the key of a valid token, which the first call creates. */
-    synchronized PageKey keyOf(String token, SessionUser sessionUser) {
+    synchronized LoginKey keyOf(String token, SessionUser sessionUser) {
         var login = find(token);
         if (login == null) {
             if (logins.size() >= MAX_ENTRIES) {
                 logins.remove(logins.keySet().iterator().next());
             }
-            login = new Resumable(sessionUser, PageKey.generate(random), new HashSet<>());
+            login = new Resumable(sessionUser, LoginKey.generate(random), new HashSet<>());
             logins.put(ExpiringSecretStore.hash(token), login);
             save();
         }
@@ -163,7 +163,7 @@ final class ResumableLogins {
         var expiry = Instant.parse(Json.text(json, "expiry"));
         return new Resumable(
                 new SessionUser(user, expiry, Json.text(json, "login")),
-                new PageKey(Json.text(json, "key")),
+                new LoginKey(Json.text(json, "key")),
                 new HashSet<>());
     }
 }

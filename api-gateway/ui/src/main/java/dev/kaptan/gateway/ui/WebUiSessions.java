@@ -79,7 +79,7 @@ public final class WebUiSessions {
         return sessions.issue(sessionUser.endingBy(clock.instant().plus(SESSION_TTL)));
     }
 
-    /** Returns the {@link PageKey} of a valid token, and its user's drafts. */
+    /** Returns the {@link LoginKey} of a valid token, and its user's drafts. */
     synchronized ObjectNode describe(String token) {
         var sessionUser = requireValid(token);
         return Json.object()

@@ -18,16 +18,16 @@ import javax.crypto.spec.SecretKeySpec;
  * nonce and the ciphertext. Whoever binds the port of a stopped cluster can neither read nor forge
  * one.
  */
-record PageKey(String base64) {
+record LoginKey(String base64) {
 
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
-    static PageKey generate(RandomGenerator random) {
+    static LoginKey generate(RandomGenerator random) {
         var bytes = new byte[KEY_BYTES];
         random.nextBytes(bytes);
-        return new PageKey(Base64.getEncoder().encodeToString(bytes));
+        return new LoginKey(Base64.getEncoder().encodeToString(bytes));
     }
 
     static byte[] nonceOf(byte[] message) {
