@@ -29,7 +29,11 @@ const Changes = ({ lines }) => html`<pre class="code diff">${lines.map(
   line => (line ? html`<span class=${{ "+": "added", "-": "removed" }[line.sign] ?? ""}>${line.sign} ${line.text}${"\n"}</span>` : html`<span class="muted">⋯${"\n"}</span>`),
 )}</pre>`;
 
-const Conflicts = ({ conflicts }) => html`<p class="notice wait" role="alert">${t("Someone else has changed the same fields. Choose which values go into your draft.")}</p>
+const Conflicts = ({ conflicts, mine: withMine, theirs: withTheirs, choose }) => html`<p class="notice wait" role="alert">${t("Someone else has changed the same fields. Choose which values go into your draft.")}</p>
+  <div class="bar">
+    <button id="mine" onClick=${() => choose(withMine)}>${t("Keep my values")}</button>
+    <button id="theirs" onClick=${() => choose(withTheirs)}>${t("Take the cluster's values")}</button>
+  </div>
   ${conflicts.map(
     ({ path, mine, theirs }) => html`<section class="conflict">
       <h2>${path}</h2>
@@ -72,20 +76,17 @@ export const Editor = ({ path, draft }) => {
       return { outcome: next, isNew: Boolean(next?.lines) };
     });
   const confirmation = { title: t("Discard"), text: t("Discards your changes. This cannot be undone."), danger: true, run: discard };
-  // No other button takes the place of the first, so a double click cannot apply anything.
+  // Apply never takes the place of the button that has led to it, so a double click applies nothing.
   return html`<div class="yaml">
     <div class="bar">
       <button id="preview" class=${outcome ? "" : "main"} disabled=${busy || Boolean(outcome)} onClick=${() => show(draft)}>${t("Show changes")}</button>
       ${outcome?.lines && html`<button id="apply" class="main" disabled=${busy || !outcome.lines.length} onClick=${submit}>${t("Apply")}</button>`}
-      ${outcome?.conflicts &&
-      html`<button id="mine" onClick=${() => choose(outcome.mine)}>${t("Keep my values")}</button>
-        <button id="theirs" onClick=${() => choose(outcome.theirs)}>${t("Take the cluster's values")}</button>`}
       ${outcome && html`<button id="continue" disabled=${busy} onClick=${() => setResult({})}>${t("Continue editing")}</button>`}
       <button id="discard" class="last" disabled=${busy} onClick=${() => (draft.text === draft.base ? discard() : setDiscarding(true))}>${t("Discard")}</button>
     </div>
     ${error && html`<p class="notice bad" role="alert">${error}</p>`}
     ${isNew && html`<p class="notice wait" role="alert">${t("Nothing was applied, because the object has changed. Review the changes again.")}</p>`}
-    ${outcome?.conflicts && html`<${Conflicts} conflicts=${outcome.conflicts} />`}
+    ${outcome?.conflicts && html`<${Conflicts} ...${outcome} choose=${choose} />`}
     ${outcome?.lines && (outcome.lines.length ? html`<${Changes} lines=${outcome.lines} />` : html`<p class="muted">${t("No changes.")}</p>`)}
     <${TextBox} key="text" text=${draft.text} hidden=${Boolean(outcome)} onInput=${text => setDraft(path, { ...draft, text })} />
     ${discarding && html`<${ConfirmDialog} action=${confirmation} close=${() => setDiscarding(false)} />`}
