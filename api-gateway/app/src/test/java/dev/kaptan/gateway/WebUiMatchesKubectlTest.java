@@ -70,7 +70,7 @@ class WebUiMatchesKubectlTest {
             confirm();
             compare(plural, "rollout", "restart", plural + "/web");
             press("Roll back");
-            browser.awaitText("dialog", "1: app:1");
+            browser.click("dialog option");
             confirm();
             compare(plural, "rollout", "undo", plural + "/web", "--to-revision=1");
         }
