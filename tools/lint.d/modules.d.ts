@@ -2,5 +2,7 @@
 declare module 'preact';
 declare module 'preact/hooks';
 declare module 'htm';
+declare module '@codemirror/*';
+declare module '@lezer/*';
 declare module '@eslint/js';
 declare module 'globals';

@@ -21,8 +21,13 @@ import java.nio.file.Path;
 class WebUiEditorTest {
 
     private static final String CORE = "/api/v1/namespaces/default/";
-    private static final String DRAFT = "document.querySelector('.yaml textarea')?.value";
+    private static final String EDITOR = "document.querySelector('.editor')?.shadowRoot";
+    private static final String DRAFT =
+            EDITOR
+                    + "?.querySelectorAll('.cm-line').values().map(line => line.textContent)"
+                    + ".toArray().join('\\n')";
     private static final String BACKSPACE = "\uE003";
+    private static final String ENTER = "\uE006";
 
     @TempDir static Path folder;
     private static WebUiDriver cluster;
@@ -40,14 +45,16 @@ class WebUiEditorTest {
     /** Replaces the draft with the result of a script, in which it is {@code text}. */
     static void edit(HeadlessBrowser browser, String script) throws Exception {
         browser.awaitValue(DRAFT + " === undefined", "false");
-        browser.evaluate(
+        var replace =
                 """
-                (box => {
-                  box.value = (text => %s)(box.value);
-                  box.dispatchEvent(new Event("input"));
-                })(document.querySelector(".yaml textarea"))
-                """
-                        .formatted(script));
+                import("/ui/codemirror-view.js").then(({ EditorView }) => {
+                  const view = EditorView.findFromDOM(%s.querySelector(".cm-editor"));
+                  const insert = (text => %s)(String(view.state.doc));
+                  view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, selection: { anchor: insert.length } });
+                  return "replaced";
+                })
+                """;
+        assertThat(browser.awaitPromise(replace.formatted(EDITOR, script))).isEqualTo("replaced");
     }
 
     static void awaitDraft(HeadlessBrowser browser, String text) throws Exception {
@@ -145,6 +152,29 @@ class WebUiEditorTest {
         cluster.patch(path, "{\"data\": {\"b\": \"changed\", \"c\": \"added\"}}");
         apply(browser);
         assertThat(data(path)).isEqualTo("{a:pasted,b:changed,c:added}");
+    }
+
+    @Test
+    void keysGoToTheEditorAndALongDraftStaysWhole() throws Exception {
+        cluster.visit((browser, attempt) -> {
+            cluster.open(browser, "/");
+            var path = editConfigMap(browser, "typed-" + attempt);
+            edit(
+                    browser,
+                    """
+                    text.replace(/^data:\\n.*\\n.*\\n/m, "") + "data:"
+                      + Array.from({ length: 3000 }, (_, i) => `\\n  key-${i}: x`).join("")\
+                    """);
+
+            // Enter keeps the indentation, and the others are shortcuts of the page.
+            browser.press(ENTER + "j: k/?ş" + BACKSPACE + "İ");
+            browser.click("#preview");
+            apply(browser);
+
+            var data = Json.parse(cluster.read(path)).path("data");
+            assertThat(data).hasSize(3001);
+            assertThat(data.path("j").asString()).isEqualTo("k/?İ");
+        });
     }
 
     @Test

@@ -27,6 +27,7 @@ class WebUiTest {
     private static final Pattern IMPORT = Pattern.compile("from \"\\./([^\"]+)\"");
     private static final Pattern PRELOADED =
             Pattern.compile("(?:modulepreload\" href|module\" src)=\"([^\"]+)\"");
+    private static final Pattern MAPPED = Pattern.compile(": \"\\./([^\"]+)\"");
     private static final String MARKUP = "<img src=x onerror=document.title='run'>";
 
     @TempDir static Path folder;
@@ -74,6 +75,13 @@ class WebUiTest {
                 .as("scripts that the browser reads at once, not one after the other")
                 .containsExactlyInAnyOrderElementsOf(
                         seen.stream().filter(file -> file.endsWith(".js")).toList());
+        var libraries = MAPPED.matcher(page).results().map(found -> found.group(1)).toList();
+        assertThat(libraries).contains("preact.js", "codemirror-view.js");
+        for (var library : libraries) {
+            assertThat(gateway.get(anonymous, "/ui/" + library).body())
+                    .as(library)
+                    .contains("export");
+        }
         assertThat(gateway.get(anonymous, "/ui/page.html").statusCode()).isEqualTo(404);
         assertThat(gateway.get(anonymous, "/ui/..%2Fswagger%2Fpage.js").statusCode())
                 .isEqualTo(404);
@@ -232,7 +240,7 @@ class WebUiTest {
         browser.open(cluster.uiUri("/object/core/configmaps/default/" + name + "/yaml"));
         browser.awaitText(".yaml .code", "kind: ConfigMap");
         browser.click("#edit");
-        browser.type(".yaml textarea", "data: {colour: blue}\n");
+        WebUiEditorTest.edit(browser, "text + 'data: {colour: blue}'");
         browser.click("#preview");
         browser.awaitText(".diff .added", "data:");
         assertThat(cluster.read(path + "/" + name)).doesNotContain("blue");

@@ -6,9 +6,6 @@ import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.engine.server.exchange.RequestHandler;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.gateway.assets.StaticSite;
-import dev.kaptan.gateway.assets.WebJars;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -30,48 +27,18 @@ public final class WebUiFilter implements RequestFilter {
 
     static final String SESSION_PATH = PATH + "/session";
 
-    private static final String RESOURCE_ROOT = "/dev/kaptan/gateway/ui/";
-    private static final Pattern FILE = Pattern.compile("[a-z0-9-]+\\.(?:js|css|svg)");
     private static final Pattern BEARER = Pattern.compile("Bearer ([\\w-]{1,100})");
 
     private final WebUiSessions sessions;
-    private final StaticSite site = new StaticSite(PATH, () -> Policy.TEXT, WebUiFilter::resource);
+    private final StaticSite site = new StaticSite(PATH, () -> Policy.TEXT, WebUiFiles::resource);
 
     /** Computed for the first request. */
     private static final class Policy {
-        static final String TEXT = WebUiContentSecurityPolicy.of(RESOURCE_ROOT + "page.html");
+        static final String TEXT = WebUiContentSecurityPolicy.of(WebUiFiles.PAGE);
     }
 
     public WebUiFilter(WebUiSessions sessions) {
         this.sessions = sessions;
-    }
-
-    private static @Nullable String resource(String name) {
-        return switch (name) {
-            case "" -> RESOURCE_ROOT + "page.html";
-            case "preact.js" -> preact() + "dist/preact.module.js";
-            case "hooks.js" -> preact() + "hooks/dist/hooks.module.js";
-            case "htm.js" ->
-                    WebJars.directory("org.mvnpm", "htm", "_static") + "dist/htm.module.js";
-            case "xterm.js" -> xterm() + "lib/xterm.js";
-            case "xterm.css" -> xterm() + "css/xterm.css";
-            default -> ownResource(name);
-        };
-    }
-
-    private static String preact() {
-        return WebJars.directory("org.webjars.npm", "preact", "webjars");
-    }
-
-    private static String xterm() {
-        return WebJars.directory("org.webjars.npm", "xterm", "webjars");
-    }
-
-    private static @Nullable String ownResource(String name) {
-        boolean exists =
-                FILE.matcher(name).matches()
-                        && WebUiFilter.class.getResource(RESOURCE_ROOT + name) != null;
-        return exists ? RESOURCE_ROOT + name : null;
     }
 
     @Override

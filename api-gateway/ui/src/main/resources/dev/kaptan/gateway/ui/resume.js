@@ -1,6 +1,7 @@
 // Keeps the login of a sign-in link across a restart of the server, whose tokens end with its process (ADR 29).
 // Without TLS, another user may have the port meanwhile. So the key is never sent or stored, and the page goes on at a new
 // origin, to which that user has no connection, once the server has proved that it has the port again.
+import { loadCodeEditor } from "./lazy.js";
 import { persistentValues } from "./store.js";
 import { loadTerminal } from "./terminal.js";
 import { isLinkOnly, token } from "./token.js";
@@ -38,7 +39,7 @@ export const prepareResumption = async () => {
   }
   if (isLinkOnly) {
     // Whoever serves a script to this page later could read the key.
-    await loadTerminal();
+    await Promise.all([loadTerminal(), loadCodeEditor()]);
   }
   const response = await fetch(ENDPOINT, { headers: { Authorization: `Bearer ${bearer}` } });
   if (!response.ok) {

@@ -42,7 +42,7 @@ const widthOf = (column, entries) => {
 
 /** Shortcuts are disabled while the user types or a terminal is opening, and with modifier keys. */
 export const isTyping = event =>
-  event.target.closest?.("input:not([type=checkbox]), textarea, select, dialog") || document.querySelector(".terminal-box:empty") || event.ctrlKey || event.metaKey || event.altKey;
+  event.target.closest?.("input:not([type=checkbox]), textarea, select, dialog, .editor") || document.querySelector(".terminal-box:empty") || event.ctrlKey || event.metaKey || event.altKey;
 
 const STEPS = { j: 1, k: -1 };
 const SCROLLING_STEPS = { ...STEPS, ArrowDown: 1, ArrowUp: -1, PageDown: 20, PageUp: -20 };

@@ -1,5 +1,5 @@
 // Shows an object as YAML. An edit is dry-run on the server and shown as a diff before it is applied.
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 
 import { messageOf, yaml } from "./api.js";
 import { ConfirmDialog } from "./confirm-dialog.js";
@@ -7,6 +7,7 @@ import { drafts, setDraft } from "./drafts.js";
 import { apply, editable, preview } from "./edit.js";
 import { html } from "./html.js";
 import { t } from "./i18n.js";
+import { codeEditor, loadCodeEditor } from "./lazy.js";
 import { withMetadata } from "./merge.js";
 
 const MAX_HIGHLIGHTED_LINES = 3000;
@@ -42,19 +43,13 @@ const Conflicts = ({ conflicts, mine: withMine, theirs: withTheirs, choose }) =>
     </section>`,
   )}`;
 
-/** Without autocomplete, the browser does not save the text to disk with its session. */
-const TextBox = ({ text, onInput, hidden }) => {
-  const box = useRef();
-  useLayoutEffect(() => box.current.setSelectionRange(0, 0), []);
-  useLayoutEffect(() => box.current.focus({ preventScroll: true }), [hidden]);
-  return html`<textarea ref=${box} class="code" hidden=${hidden} spellcheck=${false} autocomplete="off" autocapitalize="off" aria-label="YAML" value=${text} onInput=${event => onInput(event.target.value)}></textarea>`;
-};
-
 /** Edits a draft. `outcome` is the preview of its current text, or its conflicts. */
 export const Editor = ({ path, draft }) => {
   const [result, setResult] = useState({});
   const [busy, setBusy] = useState(false);
   const [discarding, setDiscarding] = useState(false);
+  const { CodeEditor } = codeEditor.use();
+  useLayoutEffect(() => void loadCodeEditor().catch(caught => setResult({ draft, error: messageOf(caught) })), []);
   const { outcome, error, isNew } = result.draft === draft ? result : {};
   const attempt = async (of, step) => {
     setBusy(true);
@@ -88,7 +83,7 @@ export const Editor = ({ path, draft }) => {
     ${isNew && html`<p class="notice wait" role="alert">${t("Nothing was applied, because the object has changed. Review the changes again.")}</p>`}
     ${outcome?.conflicts && html`<${Conflicts} ...${outcome} choose=${choose} />`}
     ${outcome?.lines && (outcome.lines.length ? html`<${Changes} lines=${outcome.lines} />` : html`<p class="muted">${t("No changes.")}</p>`)}
-    <${TextBox} key="text" text=${draft.text} hidden=${Boolean(outcome)} onInput=${text => setDraft(path, { ...draft, text })} />
+    ${CodeEditor && html`<${CodeEditor} key=${path} text=${draft.text} hidden=${Boolean(outcome)} onInput=${text => setDraft(path, { ...draft, text })} />`}
     ${discarding && html`<${ConfirmDialog} action=${confirmation} close=${() => setDiscarding(false)} />`}
   </div>`;
 };
@@ -108,7 +103,7 @@ const Viewer = ({ path, version, canEdit }) => {
     );
     return () => abort.abort();
   }, [path, version]);
-  const edit = () => setDraft(path, { base: editable(text), text: editable(text) });
+  const edit = () => loadCodeEditor().then(() => setDraft(path, { base: editable(text), text: editable(text) }), caught => setError(messageOf(caught)));
   return html`<div class="yaml">
     <div class="bar">${canEdit && text && html`<button id="edit" onClick=${edit}>${t("Edit")}</button>`}</div>
     ${error && html`<p class="notice bad" role="alert">${error}</p>`}
