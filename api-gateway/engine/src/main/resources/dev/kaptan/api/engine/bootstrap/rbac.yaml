@@ -12,7 +12,7 @@ clusterRoles:
   - {apiGroups: [authentication.k8s.io], resources: [selfsubjectreviews], verbs: [create]}
 - name: system:discovery
   rules:
-  - nonResourceURLs: [/api, /api/*, /apis, /apis/*, /healthz, /livez, /openapi, /openapi/*, /readyz, /v3/api-docs, /v3/api-docs/*, /version, /version/]
+  - nonResourceURLs: [/api, /api/*, /apis, /apis/*, /healthz, /livez, /openapi, /openapi/*, /readyz, /version, /version/]
     verbs: [get]
 - name: system:public-info-viewer
   rules:

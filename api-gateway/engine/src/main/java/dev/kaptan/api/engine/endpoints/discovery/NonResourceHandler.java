@@ -180,7 +180,6 @@ public final class NonResourceHandler {
             case "api" -> core(currentDocuments(), request, parts);
             case "apis" -> named(currentDocuments(), request, parts);
             case "openapi" -> openApi(currentDocuments(), request, parts);
-            case "v3" -> apiDocs(currentDocuments().openApi(), parts);
             case "metrics" -> {
                 if (!parts.equals(List.of("metrics", "slis"))) {
                     throw ApiException.unknownPath();
@@ -250,23 +249,17 @@ public final class NonResourceHandler {
                     ? encoded(openApi.v2Protobuf(), PROTOBUF_FORMS.getFirst(), Map.of())
                     : encoded(openApi.v2(), "application/json", Map.of());
         }
-        if (parts.size() < 2 || !parts.get(1).equals("v3")) {
+        if (parts.size() < 2 || !List.of("v3", "generators").contains(parts.get(1))) {
             throw ApiException.unknownPath();
         }
         String path = String.join("/", parts.subList(2, parts.size()));
+        if (parts.get(1).equals("generators")) {
+            var document = path.isEmpty() ? openApi.forGenerators() : openApi.forGenerators(path);
+            return encoded(document, "application/json", Map.of());
+        }
         return path.isEmpty()
                 ? encoded(apiDocuments.v3Index(), "application/json", Map.of())
                 : v3(apiDocuments.v3(path), path, request.query().first("hash"));
-    }
-
-    /** Serves the documents for code generators, at the path that springdoc uses. */
-    private static ApiResponse apiDocs(OpenApiCache openApi, List<String> parts) {
-        if (parts.size() < 2 || !parts.get(1).equals("api-docs")) {
-            throw ApiException.unknownPath();
-        }
-        String path = String.join("/", parts.subList(2, parts.size()));
-        var document = path.isEmpty() ? openApi.forGenerators() : openApi.forGenerators(path);
-        return encoded(document, "application/json", Map.of());
     }
 
     /**

@@ -19,6 +19,9 @@ public final class RequestInfoFactory {
     private static final Set<String> SELECTING_VERBS = Set.of("list", "watch", "deletecollection");
     private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
 
+    /** Where Spring users look. As an alias, it needs no rule that upstream's roles lack. */
+    private static final String API_DOCS = "/v3/api-docs";
+
     private RequestInfoFactory() {}
 
     /**
@@ -28,6 +31,9 @@ public final class RequestInfoFactory {
      * @param path the decoded path, without the query
      */
     public static RequestInfo parse(String method, String path, QueryParameters query) {
+        if (path.equals(API_DOCS) || path.startsWith(API_DOCS + "/")) {
+            return parse(method, "/openapi/generators" + path.substring(API_DOCS.length()), query);
+        }
         List<String> parts = new ArrayList<>(Arrays.asList(path.split("/", -1)));
         if (hasEmptySegment(path)) {
             return nonResource(method, path, List.of(), false, false);
