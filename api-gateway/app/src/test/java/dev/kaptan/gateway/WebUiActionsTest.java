@@ -104,7 +104,7 @@ class WebUiActionsTest {
             assertThat(cluster.read(APPS + "deployments/" + name)).contains("restartedAt");
 
             press(browser, 3);
-            browser.awaitText("dialog", "2: app:2");
+            browser.awaitText("dialog option", "2: app:2");
             browser.click("dialog option[value='1']");
             confirm(browser);
             var back = read(APPS + "deployments/" + name);
@@ -137,7 +137,7 @@ class WebUiActionsTest {
             browser.awaitText(".overview", "Overview");
             browser.open(cluster.uiUri("/object/apps/statefulsets/default/" + name));
             press(browser, 3);
-            browser.awaitText("dialog", "1: db:1");
+            browser.awaitText("dialog option", "1: db:1");
             confirm(browser);
             assertThat(image(read(APPS + "statefulsets/" + name))).isEqualTo("db:1");
         });

@@ -45,16 +45,14 @@ class WebUiEditorTest {
     /** Replaces the draft with the result of a script, in which it is {@code text}. */
     static void edit(HeadlessBrowser browser, String script) throws Exception {
         browser.awaitValue(DRAFT + " === undefined", "false");
-        var replace =
+        browser.evaluate(
                 """
-                import("/ui/codemirror-view.js").then(({ EditorView }) => {
-                  const view = EditorView.findFromDOM(%s.querySelector(".cm-editor"));
+                (view => {
                   const insert = (text => %s)(String(view.state.doc));
                   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, selection: { anchor: insert.length } });
-                  return "replaced";
-                })
-                """;
-        assertThat(browser.awaitPromise(replace.formatted(EDITOR, script))).isEqualTo("replaced");
+                })(%s.querySelector(".cm-content").cmView.view)
+                """
+                        .formatted(script, EDITOR));
     }
 
     static void awaitDraft(HeadlessBrowser browser, String text) throws Exception {
