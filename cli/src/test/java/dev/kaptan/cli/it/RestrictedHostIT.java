@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.cli.cluster.TestCluster;
 import dev.kaptan.cli.it.RestrictedHost.Privileges;
+import dev.kaptan.standalone.platform.RangeChoiceLock;
 import dev.kaptan.testing.Polling;
 import dev.kaptan.testing.QuickStart;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +71,8 @@ class RestrictedHostIT {
     @TempDir Path scratch;
 
     @Test
-    void anOrdinaryUserRunsRealPods() {
+    void anOrdinaryUserRunsRealPods() throws IOException {
+        RangeChoiceLock.OF_HOST.call(() -> "leaves the file that a cluster of root would leave");
         try (var host = new RestrictedHost(scratch, Privileges.SUBORDINATE_IDS)) {
             assertThat(host.shell(QUICK_START)).contains("Hello from hello-");
             resetLeavesNothing(host);

@@ -27,7 +27,8 @@ public record RangeChoiceLock(Path file) {
      * engine.
      */
     public <T> T call(Choice<T> choice) throws IOException {
-        if (!Files.isWritable(file.resolveSibling(""))) {
+        // In an ordinary user's namespace, the directory is writable and links to root's file.
+        if (!Files.isWritable(Files.exists(file) ? file : file.resolveSibling(""))) {
             return choice.make();
         }
         // Whoever could read the file could also hold it.
