@@ -132,6 +132,7 @@ class SwaggerUiTest {
     }
 
     @Test
+    @Tag("nightly")
     void everyOperationHasASummaryAndEveryExampleWorks() throws Exception {
         var check = Files.readString(Path.of("src/test/resources/ui/examples-check.js"));
         inBrowser(browser -> {

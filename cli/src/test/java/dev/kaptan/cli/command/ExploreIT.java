@@ -113,6 +113,7 @@ class ExploreIT {
                     new-password-after-error | create:lost-response:create:secrets:explore/ada:1          | Secret explore/ada: was deleted and created again
                     """)
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("nightly")
     void aBugThatNeedsAFaultIsBlamedOnIt(String bug, String check, String difference) {
         var quiet = bug.equals("stale-cache") ? " --quiet-period=700ms" : "";
 

@@ -11,6 +11,7 @@ import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class LoginIT {
     }
 
     @Test
+    @Tag("nightly")
     void aTokenIsCachedPrivatelyRefreshedAndRevoked() throws IOException {
         provider.tokenResponse = Json.object().put("error", "authorization_pending");
         try (var device = login("--device").start()) {
@@ -137,6 +139,7 @@ class LoginIT {
     }
 
     @Test
+    @Tag("nightly")
     void anExpiredSessionStartsALoginThatIgnoresAForgedState() throws IOException {
         provider.issue(EXPIRED);
         login("--device").run(TIMEOUT).orThrow();
@@ -158,6 +161,7 @@ class LoginIT {
     }
 
     @Test
+    @Tag("nightly")
     void theOptionalScopesAreRequestedWhereTheProviderOffersAndAllowsThem() {
         provider.metadata
                 .putArray("scopes_supported")
@@ -179,6 +183,7 @@ class LoginIT {
     }
 
     @Test
+    @Tag("nightly")
     void googlesDeviceFlowShowsItsAddressAndAnOutageKeepsTheSession() {
         provider.deviceResponse.set(
                 "verification_url", provider.deviceResponse.remove("verification_uri"));

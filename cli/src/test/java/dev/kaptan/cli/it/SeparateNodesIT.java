@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** The nodes of {@code --nodes} on the embedded engine are separate hosts to the network. */
 @NeedsEngine
 @EnabledIf("dev.kaptan.cli.it.NodeJoinIT#canSimulateHosts")
+@Tag("nightly")
 class SeparateNodesIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String FIRST = "10.243.200.1";
@@ -149,7 +150,6 @@ class SeparateNodesIT {
     }
 
     @Test
-    @Tag("nightly")
     void theNodesSurviveKillsAndChangesOfTheirNetwork() throws IOException {
         try (var host = new SimulatedHost("laptop", "192.0.2.1", scratch.resolve("laptop"));
                 var network = new SimulatedRouter()) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Runs the commands of each tutorial in one shell, as a user of the archive would. */
+@Tag("nightly")
 class TutorialsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -65,7 +66,6 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
     void scheduling() throws IOException {
         var output = follow("scheduling.md");
 
@@ -77,7 +77,6 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
     void restClients() throws IOException {
         var page = Files.readString(LaunchedCluster.ROOT.resolve("docs/tutorials/rest-clients.md"));
         Files.writeString(home.resolve("Scale.java"), page.split("```java\n")[1].split("```")[0]);
@@ -100,7 +99,6 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
     void rehearseAnUpgrade() throws IOException {
         assumeThat(ExternalTools.helmInstalled()).as("helm is installed").isTrue();
         var helm = Path.of(ExternalTools.helm());
@@ -116,7 +114,6 @@ class TutorialsIT {
     }
 
     @Test
-    @Tag("nightly")
     void javaBuildTools() throws IOException {
         assumeThat(ExternalTools.missing()).as("missing tools").isEmpty();
         ExternalCommand.of("testing/images/build", "registry", "jre")

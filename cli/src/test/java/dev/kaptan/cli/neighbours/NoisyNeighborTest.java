@@ -3,7 +3,7 @@ package dev.kaptan.cli.neighbours;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the noisy neighbor scenario on simulated containers, in every build. */
-@Tag("integration")
+@Tag("nightly")
 class NoisyNeighborTest extends NoisyNeighborScenario {
 
     @Override

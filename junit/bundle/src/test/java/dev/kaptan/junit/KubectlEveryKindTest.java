@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Creates, reads, applies and deletes an object of every kind with {@code kubectl}. */
-@Tag("integration")
+@Tag("nightly")
 class KubectlEveryKindTest {
 
     private static final String NAMESPACE = "every";

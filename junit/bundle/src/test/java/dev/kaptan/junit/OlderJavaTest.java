@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
 /** Runs the first example of docs/tutorials/junit.md, verbatim, on older JVMs that projects use. */
-@Tag("integration")
+@Tag("nightly")
 class OlderJavaTest {
 
     private static final Path GUIDE = Path.of("../../docs/tutorials/junit.md");
