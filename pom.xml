@@ -893,6 +893,8 @@
           <configuration>
             <!-- A stale link must not stop an installation, or the release of qualified sources. -->
             <doclint>none</doclint>
+            <!-- Otherwise it starts another Maven for each module without Javadoc. -->
+            <detectOfflineLinks>false</detectOfflineLinks>
             <quiet>true</quiet>
           </configuration>
           <executions>
