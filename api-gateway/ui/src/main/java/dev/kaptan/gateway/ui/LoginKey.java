@@ -15,8 +15,8 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The AES-GCM key that the server shares with an open page ({@code resume.js}). A message is a
- * nonce and the ciphertext. Whoever binds the port of a stopped cluster can neither read nor forge
- * one.
+ * nonce and the ciphertext. A process that binds the port of a stopped cluster can neither read nor
+ * forge one.
  */
 record LoginKey(String base64) {
 

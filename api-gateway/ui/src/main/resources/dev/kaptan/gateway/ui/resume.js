@@ -38,7 +38,7 @@ export const prepareResumption = async () => {
     return {};
   }
   if (isLinkOnly) {
-    // Whoever serves a script to this page later could read the key.
+    // A script that is loaded later may come from another process on the port, and could read the key.
     await Promise.all([loadTerminal(), loadCodeEditor()]);
   }
   const response = await fetch(ENDPOINT, { headers: { Authorization: `Bearer ${bearer}` } });
