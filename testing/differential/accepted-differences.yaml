@@ -4,6 +4,7 @@
 #   difference: what a user sees, in one or two sentences
 #   reason:     version skew with its KEP, timing, a library limit, or an artifact of upstream's implementation
 #               that would be disproportionate to follow. That Kaptan's response is better is no reason.
+#   releases:   the releases that it applies to, such as ["1.34", "1.35"]; by default all
 #   cases:      a regular expression that is found in the name of each affected case
 #   values:     a regular expression that is found in "PATH: upstream VALUE, Kaptan VALUE"
 - area: Scheduler and controllers

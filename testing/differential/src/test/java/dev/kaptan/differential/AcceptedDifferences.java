@@ -1,6 +1,8 @@
 package dev.kaptan.differential;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import tools.jackson.databind.JsonNode;
 
@@ -20,18 +22,31 @@ public final class AcceptedDifferences {
     private static final int MAX_REPORTED = 40;
 
     /** One reason, with the differences that it explains. */
-    record Entry(String area, String difference, String reason, Pattern cases, Pattern values) {
+    record Entry(
+            String area,
+            String difference,
+            String reason,
+            List<KubernetesRelease> releases,
+            Pattern cases,
+            Pattern values) {
         private static Entry of(JsonNode entry) {
             return new Entry(
                     entry.required("area").asString(),
                     entry.required("difference").asString(),
                     entry.required("reason").asString(),
+                    entry.has("releases")
+                            ? Json.strings(entry.get("releases")).stream()
+                                    .map(KubernetesRelease::parse)
+                                    .toList()
+                            : KubernetesRelease.ALL,
                     Pattern.compile(entry.required("cases").asString()),
                     Pattern.compile(entry.required("values").asString()));
         }
 
-        boolean explains(Difference found) {
-            return cases.matcher(found.caseName()).find() && values.matcher(found.summary()).find();
+        boolean explains(KubernetesRelease release, Difference found) {
+            return releases.contains(release)
+                    && cases.matcher(found.caseName()).find()
+                    && values.matcher(found.summary()).find();
         }
     }
 
@@ -48,17 +63,18 @@ public final class AcceptedDifferences {
     }
 
     /** Returns the differences that have no stated reason. */
-    public static List<Difference> unexplained(Collection<Difference> found) {
+    public static List<Difference> unexplained(
+            KubernetesRelease release, Collection<Difference> found) {
         return found.stream()
                 .filter(difference ->
-                        ENTRIES.stream().noneMatch(entry -> entry.explains(difference)))
+                        ENTRIES.stream().noneMatch(entry -> entry.explains(release, difference)))
                 .toList();
     }
 
     /** Fails if a difference has no stated reason. The message groups equal differences. */
-    public static void requireExplained(Collection<Difference> found) {
+    public static void requireExplained(KubernetesRelease release, Collection<Difference> found) {
         var groups =
-                unexplained(found).stream()
+                unexplained(release, found).stream()
                         .collect(
                                 Collectors.groupingBy(
                                         Difference::summary,
@@ -72,7 +88,10 @@ public final class AcceptedDifferences {
                             .collect(
                                     Collectors.joining(
                                             "\n",
-                                            groups.size() + " differences from upstream:\n",
+                                            groups.size()
+                                                    + " differences from Kubernetes "
+                                                    + release
+                                                    + ":\n",
                                             "")));
         }
     }

@@ -66,7 +66,7 @@ class IpFamiliesTest {
     void aDualStackServerHasUpstreamsResults(String ranges) throws Exception {
         var differences = new ArrayList<Difference>();
         try (var upstream = UpstreamControlPlane.start(directory, ranges);
-                var kaptan = new KaptanControlPlane(ranges)) {
+                var kaptan = new KaptanControlPlane(UpstreamControlPlane.release(), ranges)) {
             for (int seed = 0; seed < SEQUENCES; seed++) {
                 var random = new SplittableRandom(seed);
                 var expected = new Session(upstream.client(), seed);
@@ -83,7 +83,7 @@ class IpFamiliesTest {
             }
         }
 
-        AcceptedDifferences.requireExplained(differences);
+        AcceptedDifferences.requireExplained(UpstreamControlPlane.release(), differences);
     }
 
     private static ObjectNode edit(RandomGenerator random) {

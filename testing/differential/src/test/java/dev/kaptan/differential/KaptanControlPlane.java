@@ -8,7 +8,7 @@ import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.observation.cluster.TestCluster;
 
 /**
- * Kaptan's API server in this JVM, on a loopback port, with the same release and settings as {@link
+ * Kaptan's API server in this JVM, on a loopback port, with the same settings as {@link
  * UpstreamControlPlane}.
  */
 public final class KaptanControlPlane implements AutoCloseable {
@@ -17,16 +17,16 @@ public final class KaptanControlPlane implements AutoCloseable {
     private final ApiClient client = new ApiClient(url(), "");
 
     /** Starts the API server without controllers. */
-    public KaptanControlPlane() {
-        this(UpstreamControlPlane.SERVICE_RANGES);
+    public KaptanControlPlane(KubernetesRelease release) {
+        this(release, UpstreamControlPlane.SERVICE_RANGES);
     }
 
-    public KaptanControlPlane(String serviceRanges) {
+    public KaptanControlPlane(KubernetesRelease release, String serviceRanges) {
         cluster =
                 new TestCluster(
                         clock ->
                                 InMemoryServerSettings.of(clock, listener.port(), true)
-                                        .with(KubernetesRelease.V1_34)
+                                        .with(release)
                                         .withServiceCidr(serviceRanges),
                         // Upstream has no counterpart of this controller.
                         KaptanCluster.builder().disable("default-storageclass-controller"));

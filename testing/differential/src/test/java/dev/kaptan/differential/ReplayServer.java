@@ -1,5 +1,6 @@
 package dev.kaptan.differential;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.gateway.TestPki;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.testing.FreePort;
@@ -33,18 +34,18 @@ public final class ReplayServer implements AutoCloseable {
      *
      * @param directory an empty directory for programs and keys
      */
-    public static ReplayServer start(Path directory)
+    public static ReplayServer start(KubernetesRelease release, Path directory)
             throws IOException, GeneralSecurityException, InterruptedException {
         var distribution = System.getenv().getOrDefault("KAPTAN_DIST", "");
         if (distribution.isEmpty()) {
-            var kaptan = new KaptanControlPlane();
+            var kaptan = new KaptanControlPlane(release);
             return new ReplayServer(kaptan.client(), kaptan::close);
         }
-        return launch(writeApiServer(Path.of(distribution), directory), directory);
+        return launch(writeApiServer(Path.of(distribution), release, directory), directory);
     }
 
     /** A relative distribution is below the repository's root, and tests run in their module. */
-    private static Path writeApiServer(Path distribution, Path directory)
+    private static Path writeApiServer(Path distribution, KubernetesRelease release, Path directory)
             throws IOException, InterruptedException {
         var root = Path.of("../..").toAbsolutePath().normalize();
         var builder =
@@ -52,7 +53,7 @@ public final class ReplayServer implements AutoCloseable {
                                 root.resolve("kaptan").toString(),
                                 "envtest",
                                 "use",
-                                "1.34.x",
+                                release + ".x",
                                 "--directory=" + directory)
                         .redirectError(Redirect.INHERIT);
         builder.environment().put("KAPTAN_DIST", root.resolve(distribution).toString());

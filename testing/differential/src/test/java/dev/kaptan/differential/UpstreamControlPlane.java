@@ -2,10 +2,14 @@ package dev.kaptan.differential;
 
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.service.GuardedProcess;
 import dev.kaptan.testing.FreePort;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -17,8 +21,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Upstream's etcd and kube-apiserver on loopback, as {@code tools/install-test-tools} installs
- * them.
+ * Upstream's etcd and kube-apiserver on loopback, from {@code bin/} of the directory that {@code
+ * KAPTAN_KUBERNETES} names, or else as {@code tools/install-test-tools} installs them.
  */
 public final class UpstreamControlPlane implements AutoCloseable {
     /** The Service ranges of both servers. The recordings are those of the default. */
@@ -29,6 +33,8 @@ public final class UpstreamControlPlane implements AutoCloseable {
     private static final Path ETCD = installed("KAPTAN_ETCD_BIN", "etcd-3.5").resolve("etcd");
     private static final Path BINARIES =
             installed("KAPTAN_KUBERNETES", "kubernetes").resolve("bin");
+
+    private static @Nullable KubernetesRelease release;
 
     private final Deque<GuardedProcess> processes = new ArrayDeque<>();
     private final Path directory;
@@ -48,6 +54,21 @@ public final class UpstreamControlPlane implements AutoCloseable {
     /** Returns one of upstream's programs, and skips the test if it is not installed. */
     public static Path binary(String name) {
         return assumeInstalled(BINARIES.resolve(name));
+    }
+
+    /** Returns the release of upstream's programs, and skips the test if they are not installed. */
+    public static synchronized KubernetesRelease release() {
+        if (release == null) {
+            var command = new ProcessBuilder(binary("kube-apiserver").toString(), "--version");
+            try (var output = command.start().inputReader()) {
+                release =
+                        KubernetesRelease.parse(
+                                output.readLine().replaceFirst(".* (v[\\d.]+).*", "$1"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return release;
     }
 
     private static Path assumeInstalled(Path program) {

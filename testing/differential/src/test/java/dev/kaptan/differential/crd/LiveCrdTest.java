@@ -39,7 +39,7 @@ class LiveCrdTest {
     @BeforeAll
     static void start() throws IOException, GeneralSecurityException {
         upstream = UpstreamControlPlane.start(directory);
-        kaptan = new KaptanControlPlane();
+        kaptan = new KaptanControlPlane(UpstreamControlPlane.release());
     }
 
     @AfterAll
@@ -73,13 +73,13 @@ class LiveCrdTest {
                         .mapToObj(i -> Json.array().add(cases.get(i).name()).add(expected.get(i)))
                         .toList();
         if (!recording.isEmpty()) {
-            Recordings.offer(suite.name().replace(' ', '/'), recording);
+            Recordings.ofUpstream().offer(suite.name().replace(' ', '/'), recording);
         }
         var differences = new ArrayList<Difference>();
         for (int i = 0; i < cases.size(); i++) {
             differences.addAll(compare(suite, cases.get(i), expected.get(i), actual.get().get(i)));
         }
-        AcceptedDifferences.requireExplained(differences);
+        AcceptedDifferences.requireExplained(UpstreamControlPlane.release(), differences);
     }
 
     /**
@@ -89,7 +89,11 @@ class LiveCrdTest {
     private static List<Difference> compare(
             CrdSuite suite, CrdCase each, JsonNode expected, JsonNode actual) {
         var found = suite.compare(List.of(each), List.of(expected), List.of(actual));
-        for (int i = 0; i < REPEATS && !AcceptedDifferences.unexplained(found).isEmpty(); i++) {
+        for (int i = 0;
+                i < REPEATS
+                        && !AcceptedDifferences.unexplained(UpstreamControlPlane.release(), found)
+                                .isEmpty();
+                i++) {
             var again = each.run(upstream.client());
             found = suite.compare(List.of(each), List.of(again), List.of(actual));
         }

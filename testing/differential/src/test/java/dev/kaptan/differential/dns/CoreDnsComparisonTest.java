@@ -4,6 +4,7 @@ import static dev.kaptan.differential.dns.RandomServices.fullName;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
 import dev.kaptan.client.connect.Credentials;
@@ -125,7 +126,7 @@ class CoreDnsComparisonTest {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        var server = opened(new KaptanControlPlane());
+        var server = opened(new KaptanControlPlane(KubernetesRelease.DEFAULT));
         client =
                 opened(
                         KubernetesClientFactory.open(

@@ -65,6 +65,12 @@ record CaseRecording(Example example, Map<Case, Observation> results) {
         return base == null ? new Observation(new TreeMap<>()) : base;
     }
 
+    CaseRecording only(Set<Case> cases) {
+        var kept = new LinkedHashMap<>(results);
+        kept.keySet().retainAll(cases);
+        return new CaseRecording(example, kept);
+    }
+
     List<ObjectNode> toLines() {
         var lines = new ArrayList<ObjectNode>();
         results.forEach((recorded, result) -> {

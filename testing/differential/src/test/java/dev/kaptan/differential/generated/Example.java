@@ -3,6 +3,7 @@ package dev.kaptan.differential.generated;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +34,17 @@ public record Example(String name, ObjectNode declaration) {
             }
         }
         return examples;
+    }
+
+    /** Returns the examples that the release can store. */
+    static List<Example> servedBy(KubernetesRelease release) throws IOException {
+        return all().stream().filter(example -> release.isAtLeast(example.since())).toList();
+    }
+
+    private KubernetesRelease since() {
+        return declaration.has("since")
+                ? KubernetesRelease.parse(declaration.get("since").asString())
+                : KubernetesRelease.ALL.getFirst();
     }
 
     public String kind() {

@@ -38,19 +38,20 @@ class GeneratedCasesTest {
         compare(
                 1,
                 recording ->
-                        Recordings.offer(
-                                recording.example().recordingName(),
-                                recording.select(seen).toLines()));
+                        Recordings.ofUpstream()
+                                .offer(
+                                        recording.example().recordingName(),
+                                        recording.select(seen).toLines()));
     }
 
     /** Kaptan runs one example while upstream runs the next. */
     private void compare(int sample, Consumer<CaseRecording> recorder) throws Exception {
         var comparisons = new ArrayList<CompletableFuture<List<Difference>>>();
         try (var upstream = UpstreamControlPlane.start(directory);
-                var kaptan = new KaptanControlPlane();
+                var kaptan = new KaptanControlPlane(UpstreamControlPlane.release());
                 var thread = Executors.newSingleThreadExecutor()) {
             var generator = new CaseGenerator(new Schemas(upstream.client()));
-            for (var example : Example.all()) {
+            for (var example : Example.servedBy(UpstreamControlPlane.release())) {
                 var cases =
                         generator.generate(example).stream()
                                 .filter(each ->
@@ -66,6 +67,7 @@ class GeneratedCasesTest {
             }
         }
         AcceptedDifferences.requireExplained(
+                UpstreamControlPlane.release(),
                 comparisons.stream().flatMap(each -> each.join().stream()).toList());
     }
 }

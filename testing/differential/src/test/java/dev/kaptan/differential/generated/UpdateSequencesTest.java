@@ -1,5 +1,6 @@
 package dev.kaptan.differential.generated;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Difference;
@@ -12,6 +13,8 @@ import dev.kaptan.differential.UpstreamControlPlane;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import tools.jackson.databind.JsonNode;
 
@@ -60,30 +63,38 @@ class UpdateSequencesTest {
         }
     }
 
-    @Test
-    void kaptanHasUpstreamsRecordedResults(@TempDir Path directory) throws Exception {
+    static List<Recordings> recordings() {
+        return Recordings.of("sequences");
+    }
+
+    @ParameterizedTest
+    @MethodSource("recordings")
+    void kaptanHasUpstreamsRecordedResults(Recordings recordings, @TempDir Path directory)
+            throws Exception {
+        var release = recordings.release();
         var differences = new ArrayList<Difference>();
-        try (var kaptan = ReplayServer.start(directory)) {
-            for (var example : examples()) {
-                new ExampleSession(kaptan.client(), example);
-                var steps =
-                        Recordings.read("sequences/" + example.id()).stream()
-                                .map(Recorded::of)
-                                .toList();
-                differences.addAll(replay(kaptan.client(), example, steps));
+        try (var kaptan = ReplayServer.start(release, directory)) {
+            for (var example : examples(release)) {
+                var name = "sequences/" + example.id();
+                if (!recordings.ownLines(name).isEmpty()) {
+                    new ExampleSession(kaptan.client(), example);
+                    var steps = recordings.read(name).stream().map(Recorded::of).toList();
+                    differences.addAll(replay(release, kaptan.client(), example, steps));
+                }
             }
         }
-        AcceptedDifferences.requireExplained(differences);
+        AcceptedDifferences.requireExplained(release, differences);
     }
 
     @Test
     @Tag("nightly")
     void kaptanHasUpstreamsResults(@TempDir Path directory) throws Exception {
+        var release = UpstreamControlPlane.release();
         var differences = new ArrayList<Difference>();
         try (var upstream = UpstreamControlPlane.start(directory);
-                var kaptan = new KaptanControlPlane()) {
+                var kaptan = new KaptanControlPlane(release)) {
             var generator = new CaseGenerator(new Schemas(upstream.client()));
-            for (var example : examples()) {
+            for (var example : examples(release)) {
                 new ExampleSession(upstream.client(), example);
                 new ExampleSession(kaptan.client(), example);
                 var cases = generator.plausible(example);
@@ -94,27 +105,28 @@ class UpdateSequencesTest {
                                     .limit(STEPS)
                                     .toList();
                     var steps = record(upstream.client(), example, writes);
-                    var found = replay(kaptan.client(), example, steps);
+                    var found = replay(release, kaptan.client(), example, steps);
                     if (found.stream().anyMatch(UpdateSequencesTest::dependsOnTime)) {
                         awaitNextSecond();
                         steps = record(upstream.client(), example, writes);
                         awaitNextSecond();
-                        found = replay(kaptan.client(), example, steps);
+                        found = replay(release, kaptan.client(), example, steps);
                     }
                     if (i == 0) {
-                        Recordings.offer(
-                                "sequences/" + example.id(),
-                                steps.stream().map(Recorded::toJson).toList());
+                        new Recordings(release)
+                                .offer(
+                                        "sequences/" + example.id(),
+                                        steps.stream().map(Recorded::toJson).toList());
                     }
                     differences.addAll(found);
                 }
             }
         }
-        AcceptedDifferences.requireExplained(differences);
+        AcceptedDifferences.requireExplained(release, differences);
     }
 
-    private static List<Example> examples() throws IOException {
-        return Example.all().stream()
+    private static List<Example> examples(KubernetesRelease release) throws IOException {
+        return Example.servedBy(release).stream()
                 .filter(example -> !example.isCreateOnly() && !RECONCILED.contains(example.kind()))
                 .toList();
     }
@@ -143,7 +155,7 @@ class UpdateSequencesTest {
      * the same single write also ends the sequence, because the objects may differ from then on.
      */
     private static List<Difference> replay(
-            ApiClient kaptan, Example example, List<Recorded> steps) {
+            KubernetesRelease release, ApiClient kaptan, Example example, List<Recorded> steps) {
         var history = new ArrayList<UpdateStep>();
         try (var sequence = new UpdateSequence(kaptan, example)) {
             for (var recorded : steps) {
@@ -153,7 +165,7 @@ class UpdateSequencesTest {
                                 recorded.result(),
                                 sequence.run(recorded.step()),
                                 "generated " + example.name() + " " + recorded.step().change());
-                var unexplained = AcceptedDifferences.unexplained(found);
+                var unexplained = AcceptedDifferences.unexplained(release, found);
                 boolean isRejectedByBoth =
                         found.stream().allMatch(each -> each.path().startsWith("causes."));
                 if (!unexplained.isEmpty() || !isRejectedByBoth) {

@@ -2,6 +2,7 @@ package dev.kaptan.differential.node;
 
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
+import dev.kaptan.differential.UpstreamControlPlane;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,7 @@ class KubeletComparisonTest {
                                                     smaller -> !compare(smaller).isEmpty())
                                             .title()));
             AcceptedDifferences.requireExplained(
+                    UpstreamControlPlane.release(),
                     differences.stream().flatMap(List::stream).toList());
         }
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class KubeletRecordings {
     static final int COMMITTED_SEEDS = 200;
 
-    private static final Path COMMITTED = Path.of("recordings/node");
+    private static final Path COMMITTED = Path.of("recordings/1.34/node");
     private static final Path OTHER_SEEDS = Path.of("target/node-recordings/generated.jsonl");
 
     private final Set<String> committed =

@@ -1,5 +1,6 @@
 package dev.kaptan.differential.node;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
 import dev.kaptan.testing.TestParts;
@@ -45,6 +46,7 @@ class LiveNodeTest {
                         differences.stream().filter(found -> !found.isEmpty()).count(),
                         scenarios.size());
                 AcceptedDifferences.requireExplained(
+                        KubernetesRelease.V1_34,
                         differences.stream().flatMap(List::stream).toList());
             }
         }

@@ -2,6 +2,7 @@ package dev.kaptan.differential.node;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.Observation;
@@ -116,6 +117,7 @@ record NodeScenario(String file, String title, boolean needsEngine, List<NodeSte
         var name = "node %s, step %d (%s)".formatted(name(), step + 1, steps.get(step).text());
         var differences = kubelet.compareWith(InMemoryNode.complete(kaptan, kubelet), name);
         return AcceptedDifferences.unexplained(
+                KubernetesRelease.V1_34,
                 differences.stream().filter(found -> !isMissedState(found)).toList());
     }
 

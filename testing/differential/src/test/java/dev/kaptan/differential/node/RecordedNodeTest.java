@@ -2,6 +2,7 @@ package dev.kaptan.differential.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.testing.Seeded;
 import dev.kaptan.testing.Seeds;
@@ -45,6 +46,7 @@ class RecordedNodeTest {
                                 scenario.name(),
                                 () ->
                                         AcceptedDifferences.requireExplained(
+                                                KubernetesRelease.V1_34,
                                                 scenario.compare(
                                                         KUBELET.require(scenario),
                                                         node.run(scenario)))));

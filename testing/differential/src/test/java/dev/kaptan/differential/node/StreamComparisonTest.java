@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Observation;
+import dev.kaptan.differential.UpstreamControlPlane;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.testing.ExternalCommand;
 
@@ -89,6 +90,7 @@ class StreamComparisonTest {
         var actual = observe(kaptan);
         assertThat(expected.get("v5 takes 8000000 bytes").toString()).contains("8000000");
         AcceptedDifferences.requireExplained(
+                UpstreamControlPlane.release(),
                 expected.keySet().stream()
                         .flatMap(name ->
                                 Observation.of(expected.get(name))

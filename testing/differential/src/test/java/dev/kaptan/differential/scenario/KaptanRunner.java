@@ -2,6 +2,7 @@ package dev.kaptan.differential.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.KaptanControlPlane;
 import dev.kaptan.differential.Observation;
 
@@ -20,7 +21,7 @@ final class KaptanRunner implements AutoCloseable {
     private static final Duration BUSY_STEP = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    private final KaptanControlPlane kaptan = new KaptanControlPlane();
+    private final KaptanControlPlane kaptan = new KaptanControlPlane(KubernetesRelease.V1_34);
     private final ReentrantLock lock = new ReentrantLock(true);
 
     /** Starts the controllers and the scheduler. */

@@ -2,6 +2,7 @@ package dev.kaptan.differential.scenario;
 
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Recordings;
+import dev.kaptan.differential.UpstreamControlPlane;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,10 +41,12 @@ class LiveScenariosTest {
             results.stream()
                     .filter(result -> recorded.contains(result.scenario()))
                     .forEach(result ->
-                            Recordings.offer(
-                                    ScenarioRecording.name(result.scenario()),
-                                    ScenarioRecording.toLines(result.upstream())));
+                            Recordings.ofUpstream()
+                                    .offer(
+                                            ScenarioRecording.name(result.scenario()),
+                                            ScenarioRecording.toLines(result.upstream())));
             AcceptedDifferences.requireExplained(
+                    UpstreamControlPlane.release(),
                     results.stream().flatMap(result -> result.differences().stream()).toList());
         }
     }

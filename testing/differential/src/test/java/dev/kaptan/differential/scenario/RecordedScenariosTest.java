@@ -2,6 +2,7 @@ package dev.kaptan.differential.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Recordings;
 
@@ -40,13 +41,15 @@ class RecordedScenariosTest {
 
     private static void replay(Scenario scenario) {
         var upstream =
-                ScenarioRecording.fromLines(Recordings.read(ScenarioRecording.name(scenario)));
+                ScenarioRecording.fromLines(
+                        new Recordings(KubernetesRelease.V1_34)
+                                .read(ScenarioRecording.name(scenario)));
         assertThat(upstream).as("recorded steps").hasSameSizeAs(scenario.steps());
         var differences = scenario.compare(upstream, kaptan.run(scenario));
         for (int done = 1; done < ATTEMPTS && !differences.isEmpty(); done++) {
             differences = scenario.compare(upstream, kaptan.run(scenario));
         }
-        AcceptedDifferences.requireExplained(differences);
+        AcceptedDifferences.requireExplained(KubernetesRelease.V1_34, differences);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.kaptan.differential.scenario;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.Observation;
@@ -99,6 +100,7 @@ record Scenario(
     }
 
     List<Difference> compare(int step, Observation upstream, Observation kaptan) {
-        return AcceptedDifferences.unexplained(upstream.compareWith(kaptan, caseName(step)));
+        return AcceptedDifferences.unexplained(
+                KubernetesRelease.V1_34, upstream.compareWith(kaptan, caseName(step)));
     }
 }
