@@ -14,7 +14,7 @@ concurrency:
 
 jobs:
   verify:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
@@ -25,7 +25,7 @@ jobs:
           cache: maven
       - run: mvn -B -ntp verify
 
-  # tools/install-test-tools needs Debian 12, which GitHub does not host. A fork's pull request must not run there.
+  # tools/install-test-tools needs Debian 12, which GitHub does not host. No pull request runs there.
   integration:
     if: github.event_name == 'push'
     runs-on: [self-hosted, linux, debian-12]
@@ -47,14 +47,15 @@ jobs:
       matrix:
         include:
           - {runner: ubuntu-24.04, engine: docker}
-          - {runner: ubuntu-24.04, engine: container}
-          - {runner: ubuntu-24.04-arm, engine: container}
-          - {runner: macos-15, engine: simulated}
+          - {runner: ubuntu-26.04, engine: docker}
+          - {runner: ubuntu-26.04, engine: container}
+          - {runner: ubuntu-26.04-arm, engine: container}
+          - {runner: macos-26, engine: simulated}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-      - uses: azure/setup-kubectl@776406bce94f63e41d621b960d78ee25c8b76ede # v4.0.1
+      - uses: azure/setup-kubectl@bda439f5f36b99b262ebdcd3613869bddb064c8e # v5.2.0
       - uses: ./.github/actions/setup-kaptan
         with:
           engine: ${{ matrix.engine }}

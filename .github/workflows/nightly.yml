@@ -33,7 +33,7 @@ jobs:
           distribution: graalvm-community
           java-version: 25
           set-java-home: ${{ matrix.group == 'executable' }}
-      - uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+      - uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: ${{ env.RECORD }}
           key: qualify-${{ matrix.group }}-${{ github.run_id }}-${{ github.run_attempt }}
@@ -45,12 +45,12 @@ jobs:
       - if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .
       - if: always()
-        uses: actions/cache/save@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
+        uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: ${{ env.RECORD }}
           key: qualify-${{ matrix.group }}-${{ github.run_id }}-${{ github.run_attempt }}
       - if: always()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: qualify-${{ matrix.group }}
           path: target/qualif*

@@ -9,7 +9,7 @@ permissions:
 
 jobs:
   version:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
@@ -24,7 +24,7 @@ jobs:
   # tools/release checks the record too, but only after the executables are built.
   qualified:
     needs: shards
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
@@ -32,7 +32,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
           pattern: qualify-*
           path: target/shards
@@ -43,21 +43,21 @@ jobs:
           cat target/shards/*/qualification.tsv >target/qualification.tsv
           git for-each-ref --format='%(contents)' "$GITHUB_REF" | grep '^upstream/conformance' >>target/qualification.tsv
       - run: tools/qualify --list
-      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: record
           path: target/qualification.tsv
 
-  # The executable needs the C library of its builder or a newer one, so these are the oldest runners.
+  # The executable needs the C library of its builder or a newer one, so these are the oldest runners that GitHub keeps.
   linux:
     needs: qualified
     uses: ./.github/workflows/native.yml
-    with: {runner: ubuntu-22.04, name: linux-amd64}
+    with: {runner: ubuntu-24.04, name: linux-amd64}
 
   linux-arm:
     needs: qualified
     uses: ./.github/workflows/native.yml
-    with: {runner: ubuntu-22.04-arm, name: linux-aarch64}
+    with: {runner: ubuntu-24.04-arm, name: linux-aarch64}
 
   # The builder needs more memory than the standard macOS runners have. Later GraalVM releases have no build for Intel Macs.
   macos:
@@ -66,8 +66,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {runner: macos-15-large, arch: amd64, graalvm: 25.0.1}
-          - {runner: macos-15-xlarge, arch: aarch64, graalvm: "25"}
+          - {runner: macos-26-large, arch: amd64, graalvm: 25.0.1}
+          - {runner: macos-26-xlarge, arch: aarch64, graalvm: "25"}
     uses: ./.github/workflows/native.yml
     with:
       runner: ${{ matrix.runner }}
@@ -79,7 +79,7 @@ jobs:
   publish:
     needs: [linux, linux-arm, macos]
     if: ${{ !cancelled() && needs.linux.result == 'success' }}
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 120
     permissions:
       contents: write
@@ -92,12 +92,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
           pattern: '{linux,darwin}-*'
           path: target/executables
           merge-multiple: true
-      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+      - uses: actions/download-artifact@9000827ccba6bdab643e8b6fd33ac0654aef8333 # v8.0.2
         with:
           name: record
           path: target
