@@ -122,6 +122,7 @@ class ControllerAccountsTest {
                         context.events(),
                         context.clock(),
                         context.writes(),
+                        context.release(),
                         account -> {
                             accounts.add(account);
                             return context.client();

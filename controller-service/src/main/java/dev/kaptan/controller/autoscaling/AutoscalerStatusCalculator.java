@@ -75,7 +75,7 @@ final class AutoscalerStatusCalculator {
             next.setType(each.type());
             next.setStatus(each.status() ? "True" : "False");
             next.setReason(each.reason());
-            next.setObservedGeneration(autoscaler.getMetadata().getGeneration());
+
             next.setMessage(each.message());
             next.setLastTransitionTime(ApiTimestamps.seconds(now));
             int at = indexOf(conditions, each.type());

@@ -1,6 +1,7 @@
 package dev.kaptan.controller.loop;
 
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.event.SyncErrorReporter;
@@ -25,6 +26,7 @@ import java.util.function.Function;
  *     after {@link #of}
  * @param informers shared by all controllers; they authenticate as the controller manager
  * @param writes limits the controllers' concurrent writes
+ * @param release that of the API server; the first use makes a request
  * @param accounts returns a client for a ServiceAccount in {@code kube-system}
  */
 public record ManagerContext(
@@ -34,6 +36,7 @@ public record ManagerContext(
         EventRecorder events,
         InstantSource clock,
         ParallelWriteExecutor writes,
+        ServerRelease release,
         Function<String, KubernetesClient> accounts) {
 
     /**
@@ -85,6 +88,7 @@ public record ManagerContext(
     public ManagerContext of(String account, String source) {
         var own = accounts.apply(account);
         var sink = events.withSource(source, EventSink.over(own));
-        return new ManagerContext(own, informers, controllers, sink, clock, writes, accounts);
+        return new ManagerContext(
+                own, informers, controllers, sink, clock, writes, release, accounts);
     }
 }

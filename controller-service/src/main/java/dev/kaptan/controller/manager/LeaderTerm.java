@@ -1,6 +1,7 @@
 package dev.kaptan.controller.manager;
 
 import dev.kaptan.client.cache.SharedInformers;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.serviceaccount.ServiceAccountClients;
 import dev.kaptan.client.workqueue.ControllerFactory;
@@ -52,6 +53,7 @@ final class LeaderTerm implements AutoCloseable {
                                 events,
                                 clock,
                                 writes,
+                                new ServerRelease(client),
                                 accounts::of));
         starter = BlockingIoThreads.builder().name("controllers-start").unstarted(this::run);
     }

@@ -42,6 +42,7 @@ public final class StatefulSetController implements ControlLoop {
     private final OwnedPodTracker<StatefulSet> pods;
     private final ControllerRevisionHistory history;
     private final StatefulSetPvcControl claims;
+    private final StatefulSetEventMessages messages;
     private final FailedPodBackoff rejectedPodBackoff = new FailedPodBackoff();
     private final Controller<ObjectKey> controller;
 
@@ -51,7 +52,8 @@ public final class StatefulSetController implements ControlLoop {
         controller = context.controller("statefulset", WORKERS, StatefulSet.class, this::reconcile);
         sets = context.informers().of(StatefulSet.class);
         history = new ControllerRevisionHistory(context, ControllerRevisions.HASH);
-        claims = new StatefulSetPvcControl(context);
+        messages = new StatefulSetEventMessages(context.release());
+        claims = new StatefulSetPvcControl(context, messages);
         pods =
                 new OwnedPodTracker<>(
                         context,
@@ -59,7 +61,7 @@ public final class StatefulSetController implements ControlLoop {
                                 StatefulSet.class,
                                 set -> set.getSpec().getSelector(),
                                 null,
-                                new StatefulSetEventMessages()),
+                                messages),
                         controller.queue());
         sets.handle(InformerEventHandler.onAny(set -> controller.queue().add(ObjectKey.of(set))));
         history.onChange("StatefulSet", controller.queue());
@@ -182,7 +184,7 @@ public final class StatefulSetController implements ControlLoop {
                         .normal(
                                 set,
                                 "SuccessfulUpdate",
-                                StatefulSetEventMessages.updated(set, pod.getMetadata().getName()));
+                                messages.updated(set, pod.getMetadata().getName()));
             }
         }
         if (!plan.delete().isEmpty()) {

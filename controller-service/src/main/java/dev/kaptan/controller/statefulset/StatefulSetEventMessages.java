@@ -1,5 +1,7 @@
 package dev.kaptan.controller.statefulset;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.controller.ownership.PodEventMessages;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -8,31 +10,44 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of Events about StatefulSet Pods. */
 final class StatefulSetEventMessages implements PodEventMessages {
-    private static String text(String verb, HasMetadata owner, String pod) {
-        return verb + " Pod " + pod + " in StatefulSet " + owner.getMetadata().getName();
+    private final ServerRelease release;
+
+    StatefulSetEventMessages(ServerRelease release) {
+        this.release = release;
     }
 
-    static String updated(HasMetadata owner, String pod) {
-        return text("update", owner, pod) + " successful";
+    /** Returns a message as the release words it: before 1.35, its verb is in lower case. */
+    String worded(String message) {
+        return release.get().isAtLeast(KubernetesRelease.V1_35)
+                ? message
+                : Character.toLowerCase(message.charAt(0)) + message.substring(1);
+    }
+
+    private String text(String verb, HasMetadata owner, String pod) {
+        return worded(verb + " Pod " + pod + " in StatefulSet " + owner.getMetadata().getName());
+    }
+
+    String updated(HasMetadata owner, String pod) {
+        return text("Update", owner, pod) + " successful";
     }
 
     @Override
     public String created(HasMetadata owner, String pod) {
-        return text("create", owner, pod) + " successful";
+        return text("Create", owner, pod) + " successful";
     }
 
     @Override
     public String createFailed(HasMetadata owner, String pod, @Nullable String error) {
-        return text("create", owner, pod) + " failed error: " + error;
+        return text("Create", owner, pod) + " failed error: " + error;
     }
 
     @Override
     public String deleted(HasMetadata owner, String pod) {
-        return text("delete", owner, pod) + " successful";
+        return text("Delete", owner, pod) + " successful";
     }
 
     @Override
     public String deleteFailed(HasMetadata owner, String pod, @Nullable String error) {
-        return text("delete", owner, pod) + " failed error: " + error;
+        return text("Delete", owner, pod) + " failed error: " + error;
     }
 }

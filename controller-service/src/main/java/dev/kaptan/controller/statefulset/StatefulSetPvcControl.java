@@ -21,9 +21,11 @@ import java.util.HashMap;
  */
 final class StatefulSetPvcControl {
     private final ManagerContext context;
+    private final StatefulSetEventMessages messages;
     private final Informer<PersistentVolumeClaim> claims;
 
-    StatefulSetPvcControl(ManagerContext context) {
+    StatefulSetPvcControl(ManagerContext context, StatefulSetEventMessages messages) {
+        this.messages = messages;
         this.context = context;
         claims = context.informers().of(PersistentVolumeClaim.class);
     }
@@ -77,7 +79,7 @@ final class StatefulSetPvcControl {
                         .endMetadata()
                         .withSpec(template.getSpec())
                         .build();
-        var what = "create Claim " + name;
+        var what = messages.worded("Create Claim " + name);
         var where = " Pod " + pod + " in StatefulSet " + set.getMetadata().getName();
         try {
             context.client().resource(claim).create();
@@ -98,14 +100,13 @@ final class StatefulSetPvcControl {
                     .warning(
                             set,
                             "FailedCreate",
-                            new StatefulSetEventMessages()
-                                    .createFailed(
-                                            set,
-                                            pod,
-                                            "failed to create PVC "
-                                                    + name
-                                                    + ": "
-                                                    + FailureMessage.of(rejected)));
+                            messages.createFailed(
+                                    set,
+                                    pod,
+                                    "failed to create PVC "
+                                            + name
+                                            + ": "
+                                            + FailureMessage.of(rejected)));
             throw rejected;
         }
         context.events().normal(set, "SuccessfulCreate", what + where + " success");

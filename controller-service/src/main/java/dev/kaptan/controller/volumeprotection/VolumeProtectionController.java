@@ -36,9 +36,11 @@ public final class VolumeProtectionController implements ControlLoop {
     private final Store<Pod> pods;
     private final Controller<String> ofClaims;
     private final Controller<String> ofVolumes;
+    private final UnusedClaimController unused;
 
     public VolumeProtectionController(ManagerContext context) {
-        claimsClient = context.of("pvc-protection-controller").client();
+        var claimsContext = context.of("pvc-protection-controller");
+        claimsClient = claimsContext.client();
         claimsWriter = new DynamicClient(claimsClient);
         volumesWriter = new DynamicClient(context.of("pv-protection-controller").client());
         ofClaims = context.controllers().controller("pvc_protection", 2, this::syncClaims);
@@ -49,6 +51,7 @@ public final class VolumeProtectionController implements ControlLoop {
         claims = informers.of(PersistentVolumeClaim.class).store();
         volumes = informers.of(PersistentVolume.class).store();
         pods = informers.of(Pod.class).index(PodVolumeClaims.index()).store();
+        unused = new UnusedClaimController(claimsContext, pods);
         informers
                 .of(PersistentVolumeClaim.class)
                 .handle(InformerEventHandler.onAny(this::claimChanged));
@@ -81,12 +84,14 @@ public final class VolumeProtectionController implements ControlLoop {
     public void start() {
         ofClaims.start();
         ofVolumes.start();
+        unused.start();
     }
 
     @Override
     public void close() {
         ofClaims.close();
         ofVolumes.close();
+        unused.close();
     }
 
     private ReconcileResult syncClaims(String namespace) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.kaptan.controller.simulation;
 
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.SkippedObjectListener;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.meta.ApiTimestamps;
@@ -75,6 +76,7 @@ public final class SimulatedCluster implements AutoCloseable {
                         events,
                         () -> clock.instant().plus(ahead),
                         writes,
+                        new ServerRelease(own),
                         accounts::of);
         for (var maker : factories) {
             loops.add(maker.apply(context));

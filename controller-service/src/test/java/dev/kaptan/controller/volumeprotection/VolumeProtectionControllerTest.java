@@ -49,6 +49,49 @@ class VolumeProtectionControllerTest {
     }
 
     @Test
+    void aBoundClaimIsUnusedWhileNoLivePodRefersToIt() throws IOException, InterruptedException {
+        try (var cluster =
+                new SimulatedCluster(
+                        Instant.parse("2026-01-01T00:00:00Z"), VolumeProtectionController::new)) {
+            apply(cluster, "data");
+            cluster.client
+                    .resource(claims(cluster).getFirst())
+                    .editStatus(claim ->
+                            claim.edit().editStatus().withPhase("Bound").endStatus().build());
+            awaitUnused(cluster, "True NoPodsUsingPVC");
+
+            cluster.apply(
+                    """
+                    apiVersion: v1
+                    kind: Pod
+                    metadata: {name: p}
+                    spec: {containers: [{name: c, image: i}], volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
+                    """);
+            awaitUnused(cluster, "False PodUsingPVC");
+
+            cluster.exit(cluster.pods().getFirst(), 0);
+            awaitUnused(cluster, "True NoPodsUsingPVC");
+        }
+    }
+
+    private static void awaitUnused(SimulatedCluster cluster, String expected) {
+        cluster.eventually(
+                expected,
+                () -> {
+                    cluster.clock.advance(Duration.ofSeconds(1)); // lets the retries run
+                    return claims(cluster).getFirst().getStatus().getConditions().stream()
+                            .map(each ->
+                                    each.getType()
+                                            + " "
+                                            + each.getStatus()
+                                            + " "
+                                            + each.getReason())
+                            .toList();
+                },
+                List.of("Unused " + expected)::equals);
+    }
+
+    @Test
     void aClaimThatCannotBeUpdatedDoesNotBlockOthers() throws IOException, InterruptedException {
         try (var cluster =
                 new SimulatedCluster(

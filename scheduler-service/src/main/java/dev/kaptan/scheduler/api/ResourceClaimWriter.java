@@ -1,12 +1,16 @@
 package dev.kaptan.scheduler.api;
 
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.device.ClaimReservations;
 import dev.kaptan.client.device.ResourceClaimPatcher;
+import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.scheduler.device.ClaimAllocation;
 import dev.kaptan.scheduler.model.PodId;
 
 import io.fabric8.kubernetes.api.model.ContainerExtendedResourceRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -16,6 +20,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import org.jspecify.annotations.Nullable;
 
 import java.net.HttpURLConnection;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +36,13 @@ public final class ResourceClaimWriter {
 
     private final KubernetesClient client;
     private final ResourceClaimPatcher patches;
+    private final ServerRelease release;
+    private final InstantSource clock;
 
-    public ResourceClaimWriter(KubernetesClient client) {
+    public ResourceClaimWriter(
+            KubernetesClient client, ServerRelease release, InstantSource clock) {
+        this.release = release;
+        this.clock = clock;
         this.client = client;
         this.patches = new ResourceClaimPatcher(client);
     }
@@ -94,7 +104,17 @@ public final class ResourceClaimWriter {
                                     allocated ? "allocated elsewhere" : "deallocated"));
         }
         var current = desired.allocation() == null ? claim : withFinalizer(claim);
-        return patches.reserve(current, pod.name(), pod.uid(), desired.allocation());
+        return patches.reserve(current, pod.name(), pod.uid(), stamped(desired.allocation()));
+    }
+
+    private @Nullable AllocationResult stamped(@Nullable AllocationResult allocation) {
+        return allocation == null
+                        || !release.get().enables(FeatureGate.DRA_DEVICE_BINDING_CONDITIONS)
+                ? allocation
+                : allocation
+                        .edit()
+                        .withAllocationTimestamp(ApiTimestamps.seconds(clock.instant()))
+                        .build();
     }
 
     private ResourceClaim withFinalizer(ResourceClaim claim) {

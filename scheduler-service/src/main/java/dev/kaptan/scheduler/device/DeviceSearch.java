@@ -149,7 +149,7 @@ final class DeviceSearch {
         for (PooledDevice device : devices) {
             searchBudget.consume(1);
             if (device.pool().problem() != null) {
-                throw new DeviceAllocationException(
+                throw new InvalidDeviceRequestException(
                         "claim %s, request %s: asks for all devices, but resource pool %s is currently %s"
                                 .formatted(
                                         claims.get(claim).name(),

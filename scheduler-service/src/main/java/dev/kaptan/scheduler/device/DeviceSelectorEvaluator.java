@@ -32,7 +32,7 @@ final class DeviceSelectorEvaluator {
      *
      * @param claim the claim's name, for error messages
      * @param searchBudget the budget charged for evaluation
-     * @throws DeviceAllocationException if an expression fails
+     * @throws InvalidDeviceRequestException if an expression fails
      */
     boolean select(
             PooledDevice device,
@@ -56,7 +56,7 @@ final class DeviceSelectorEvaluator {
         for (int i = 0; i < selectors.size(); i++) {
             var cel = selectors.get(i).getCel();
             if (cel == null) {
-                throw new DeviceAllocationException(
+                throw new InvalidDeviceRequestException(
                         "%s: selector #%d: CEL expression empty (unsupported selector type?)"
                                 .formatted(whose, i));
             }
@@ -66,7 +66,7 @@ final class DeviceSelectorEvaluator {
                     return false;
                 }
             } catch (DeviceSelectorException failure) {
-                throw new DeviceAllocationException(
+                throw new InvalidDeviceRequestException(
                         "%s: selector #%d on device %s: CEL runtime error: %s"
                                 .formatted(whose, i, device.id(), failure.getMessage()));
             }
@@ -84,7 +84,7 @@ final class DeviceSelectorEvaluator {
             compiled.put(expression, selector);
             return selector;
         } catch (DeviceSelectorException failure) {
-            throw new DeviceAllocationException(
+            throw new InvalidDeviceRequestException(
                     "%s: selector #%d: CEL compile error: %s"
                             .formatted(whose, index, failure.getMessage()));
         }

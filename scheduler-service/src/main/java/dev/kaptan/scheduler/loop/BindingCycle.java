@@ -193,6 +193,17 @@ final class BindingCycle {
         runAsync(() -> failNow(pod, message));
     }
 
+    /** Reports a failure that another attempt would repeat, and holds the Pod. */
+    void failUntilDevicesChange(CachedPod pod, String message) {
+        runAsync(() -> {
+            metrics.failed(pod);
+            ports.reporter().failed(pod, message);
+            schedulingQueue.unschedulable(
+                    pod.uid(),
+                    Set.of(ClusterEvent.DEVICES_CHANGED, ClusterEvent.NODE_LABELS_CHANGED));
+        });
+    }
+
     private void failNow(CachedPod pod, String message) {
         metrics.failed(pod);
         ports.reporter().failed(pod, message);

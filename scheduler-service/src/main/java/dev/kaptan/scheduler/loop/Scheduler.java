@@ -3,6 +3,7 @@ package dev.kaptan.scheduler.loop;
 import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.scheduler.cache.ClusterSnapshot;
 import dev.kaptan.scheduler.cache.SchedulerCache;
+import dev.kaptan.scheduler.device.InvalidDeviceRequestException;
 import dev.kaptan.scheduler.framework.Diagnosis;
 import dev.kaptan.scheduler.framework.Extender.ExtenderException;
 import dev.kaptan.scheduler.framework.Preemption;
@@ -120,6 +121,9 @@ public final class Scheduler {
                         bindingCycle.handleUnschedulable(
                                 pod, diagnosis, preempt(profile, complete, snapshot, diagnosis));
             }
+        } catch (InvalidDeviceRequestException invalid) {
+            bindingCycle.failUntilDevicesChange(
+                    pod, "running \"DynamicResources\" filter plugin: " + invalid.getMessage());
         } catch (ExtenderException | PluginException failure) {
             bindingCycle.fail(pod, String.valueOf(failure.getMessage()));
         } catch (RuntimeException | StackOverflowError | LinkageError bug) {

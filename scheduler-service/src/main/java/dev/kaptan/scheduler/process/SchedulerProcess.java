@@ -1,5 +1,6 @@
 package dev.kaptan.scheduler.process;
 
+import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.election.LeaderElectionSettings;
@@ -64,9 +65,6 @@ public final class SchedulerProcess implements AutoCloseable {
     private static final Duration SYNC_WARNING_INTERVAL = Duration.ofMinutes(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The release that enabled DRAExtendedResource by default. */
-    private static final int FIRST_WITH_EXTENDED_RESOURCES = 36;
-
     private final SharedInformers informers;
     private final Scheduler scheduler;
     private final ExecutorService bindings = BlockingIoThreads.perTask("scheduler-binding");
@@ -107,7 +105,7 @@ public final class SchedulerProcess implements AutoCloseable {
         var release = new ServerRelease(client);
         var devices =
                 new InformerDeviceLookup(
-                        informers, () -> release.minor() >= FIRST_WITH_EXTENDED_RESOURCES);
+                        informers, () -> release.get().enables(FeatureGate.DRA_EXTENDED_RESOURCE));
         var config = settings.config();
         var extenders = extenders(config.extenders());
         // Watch Services and Pod controllers only if a profile has default spread constraints,
@@ -144,7 +142,10 @@ public final class SchedulerProcess implements AutoCloseable {
                         new ApiSchedulingReporter(client, events, clock),
                         new ApiVolumeBinder(
                                 client, volumes, this::node, pod -> exists(pods, pod), clock),
-                        new ApiDeviceBinder(new ResourceClaimWriter(client), devices, this::node)),
+                        new ApiDeviceBinder(
+                                new ResourceClaimWriter(client, release, clock),
+                                devices,
+                                this::node)),
                 new ApiExecutor(bindings, settings.parallelBindings()),
                 new SchedulerMetrics(meters, clock, profiles.keySet().toArray(String[]::new)),
                 clock);

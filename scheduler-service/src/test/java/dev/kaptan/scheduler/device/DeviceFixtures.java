@@ -79,7 +79,7 @@ final class DeviceFixtures {
                     allocate(node, claim(devices)).getFirst().getDevices().getResults().stream()
                             .map(DeviceRequestAllocationResult::getDevice)
                             .toList());
-        } catch (DeviceAllocationException allocationException) {
+        } catch (DeviceAllocationException | InvalidDeviceRequestException allocationException) {
             return String.valueOf(allocationException.getMessage());
         }
     }

@@ -1,5 +1,7 @@
 package dev.kaptan.client.connect;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
@@ -18,6 +20,16 @@ public final class ServerRelease {
 
     public ServerRelease(KubernetesClient client) {
         this.client = client;
+    }
+
+    /**
+     * Returns the supported release that is closest to the server's, with its default gates.
+     *
+     * @throws KubernetesClientException if the request fails
+     */
+    public KubernetesRelease get() {
+        var all = KubernetesRelease.ALL;
+        return all.get(Math.clamp((long) minor() - all.getFirst().minor(), 0, all.size() - 1));
     }
 
     /**

@@ -19,7 +19,7 @@ clusterRoles:
   - {nonResourceURLs: [/healthz, /livez, /readyz, /version, /version/], verbs: [get]}
 - name: system:monitoring
   rules:
-  - {nonResourceURLs: [/healthz, /healthz/*, /livez, /livez/*, /metrics, /metrics/slis, /readyz, /readyz/*], verbs: [get]}
+  - {nonResourceURLs: [/flagz, /healthz, /healthz/*, /livez, /livez/*, /metrics, /metrics/slis, /readyz, /readyz/*, /statusz], verbs: [get]}
   - {apiGroups: [""], resources: [nodes/metrics], verbs: [get]}
 - name: system:auth-delegator
   rules:
@@ -48,11 +48,13 @@ clusterRoles:
   - {apiGroups: [""], resources: [serviceaccounts], verbs: [impersonate]}
   - {apiGroups: [""], resources: [pods, pods/attach, pods/exec, pods/portforward, pods/proxy], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [""], resources: [pods/eviction], verbs: [create]}
-  - {apiGroups: [""], resources: [configmaps, events, persistentvolumeclaims, replicationcontrollers, replicationcontrollers/scale, secrets, serviceaccounts, services, services/proxy], verbs: [create, delete, deletecollection, patch, update]}
+  - {apiGroups: [""], resources: [configmaps, persistentvolumeclaims, replicationcontrollers, replicationcontrollers/scale, secrets, serviceaccounts, services, services/proxy], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [""], resources: [serviceaccounts/token], verbs: [create]}
+  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [apps], resources: [daemonsets, deployments, deployments/rollback, deployments/scale, replicasets, replicasets/scale, statefulsets, statefulsets/scale], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [batch], resources: [cronjobs, jobs], verbs: [create, delete, deletecollection, patch, update]}
+  - {apiGroups: [extensions], resources: [daemonsets, deployments, deployments/rollback, deployments/scale, ingresses, networkpolicies, replicasets, replicasets/scale, replicationcontrollers/scale], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses, networkpolicies], verbs: [create, delete, deletecollection, patch, update]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, delete, deletecollection, get, list, patch, update, watch]}
@@ -61,12 +63,14 @@ clusterRoles:
   aggregateTo: view
   rules:
   - {apiGroups: [""], resources: [configmaps, endpoints, persistentvolumeclaims, persistentvolumeclaims/status, pods, replicationcontrollers, replicationcontrollers/scale, serviceaccounts, services, services/status], verbs: [get, list, watch]}
-  - {apiGroups: [""], resources: [bindings, events, limitranges, namespaces/status, pods/log, pods/status, replicationcontrollers/status, resourcequotas, resourcequotas/status], verbs: [get, list, watch]}
+  - {apiGroups: [""], resources: [bindings, limitranges, namespaces/status, pods/log, pods/status, replicationcontrollers/status, resourcequotas, resourcequotas/status], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [namespaces], verbs: [get, list, watch]}
+  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [get, list, watch]}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch]}
   - {apiGroups: [apps], resources: [controllerrevisions, daemonsets, daemonsets/status, deployments, deployments/scale, deployments/status, replicasets, replicasets/scale, replicasets/status, statefulsets, statefulsets/scale, statefulsets/status], verbs: [get, list, watch]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers, horizontalpodautoscalers/status], verbs: [get, list, watch]}
   - {apiGroups: [batch], resources: [cronjobs, cronjobs/status, jobs, jobs/status], verbs: [get, list, watch]}
+  - {apiGroups: [extensions], resources: [daemonsets, daemonsets/status, deployments, deployments/scale, deployments/status, ingresses, ingresses/status, networkpolicies, replicasets, replicasets/scale, replicasets/status, replicationcontrollers/scale], verbs: [get, list, watch]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets, poddisruptionbudgets/status], verbs: [get, list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses, ingresses/status, networkpolicies], verbs: [get, list, watch]}
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims, resourceclaims/status, resourceclaimtemplates], verbs: [get, list, watch]}
@@ -183,6 +187,8 @@ clusterRoles:
   - {apiGroups: [coordination.k8s.io], resources: [leasecandidates], verbs: [create, delete, deletecollection, get, list, patch, update, watch]}
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [create, delete]}
   - {apiGroups: [resource.k8s.io], resources: [devicetaintrules], verbs: [get, list, watch]}
+  - {apiGroups: [extensions], resources: [replicasets], verbs: [get, list, watch]}
+  - {apiGroups: [resource.k8s.io], resources: [resourceclaims/binding], verbs: [patch, update]}
 - name: system:kube-controller-manager
   rules:
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
@@ -203,6 +209,7 @@ clusterRoles:
 - name: system:heapster
   rules:
   - {apiGroups: [""], resources: [events, namespaces, nodes, pods], verbs: [get, list, watch]}
+  - {apiGroups: [extensions], resources: [deployments], verbs: [get, list, watch]}
 - name: system:kube-dns
   rules:
   - {apiGroups: [""], resources: [endpoints, services], verbs: [list, watch]}
@@ -229,17 +236,17 @@ controllerRoles:
   - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [escalate, get, list, patch, update, watch]}
 - name: deployment-controller
   rules:
-  - {apiGroups: [apps], resources: [deployments], verbs: [get, list, update, watch]}
-  - {apiGroups: [apps], resources: [deployments/status], verbs: [update]}
-  - {apiGroups: [apps], resources: [deployments/finalizers], verbs: [update]}
-  - {apiGroups: [apps], resources: [replicasets], verbs: [create, delete, get, list, patch, update, watch]}
+  - {apiGroups: [apps, extensions], resources: [deployments], verbs: [get, list, update, watch]}
+  - {apiGroups: [apps, extensions], resources: [deployments/status], verbs: [update]}
+  - {apiGroups: [apps, extensions], resources: [deployments/finalizers], verbs: [update]}
+  - {apiGroups: [apps, extensions], resources: [replicasets], verbs: [create, delete, get, list, patch, update, watch]}
   - {apiGroups: [""], resources: [pods], verbs: [get, list, update, watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
 - name: replicaset-controller
   rules:
-  - {apiGroups: [apps], resources: [replicasets], verbs: [get, list, update, watch]}
-  - {apiGroups: [apps], resources: [replicasets/status], verbs: [update]}
-  - {apiGroups: [apps], resources: [replicasets/finalizers], verbs: [update]}
+  - {apiGroups: [apps, extensions], resources: [replicasets], verbs: [get, list, update, watch]}
+  - {apiGroups: [apps, extensions], resources: [replicasets/status], verbs: [update]}
+  - {apiGroups: [apps, extensions], resources: [replicasets/finalizers], verbs: [update]}
   - {apiGroups: [""], resources: [pods], verbs: [create, delete, list, patch, watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
 - name: replication-controller
@@ -259,11 +266,6 @@ controllerRoles:
 - name: ttl-after-finished-controller
   rules:
   - {apiGroups: [batch], resources: [jobs], verbs: [delete, get, list, watch]}
-  - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
-- name: validatingadmissionpolicy-status-controller
-  rules:
-  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicies], verbs: [get, list, watch]}
-  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingadmissionpolicies/status], verbs: [get, patch, update]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
 - name: cronjob-controller
   rules:
@@ -285,9 +287,9 @@ controllerRoles:
   - {apiGroups: [""], resources: [pods/finalizers], verbs: [update]}
 - name: daemon-set-controller
   rules:
-  - {apiGroups: [apps], resources: [daemonsets], verbs: [get, list, watch]}
-  - {apiGroups: [apps], resources: [daemonsets/status], verbs: [update]}
-  - {apiGroups: [apps], resources: [daemonsets/finalizers], verbs: [update]}
+  - {apiGroups: [apps, extensions], resources: [daemonsets], verbs: [get, list, watch]}
+  - {apiGroups: [apps, extensions], resources: [daemonsets/status], verbs: [update]}
+  - {apiGroups: [apps, extensions], resources: [daemonsets/finalizers], verbs: [update]}
   - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
   - {apiGroups: [""], resources: [pods], verbs: [create, delete, list, patch, watch]}
   - {apiGroups: [""], resources: [pods/binding], verbs: [create]}
@@ -302,6 +304,7 @@ controllerRoles:
   - {apiGroups: [""], resources: [pods/status], verbs: [patch, update]}
   - {apiGroups: ["*"], resources: ["*/scale"], verbs: [get]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - {apiGroups: [extensions], resources: [deployments, replicasets], verbs: [get, list, watch]}
 - name: namespace-controller
   rules:
   - {apiGroups: [""], resources: [namespaces], verbs: [delete, get, list, watch]}
@@ -355,6 +358,7 @@ controllerRoles:
   - {apiGroups: [""], resources: [pods], verbs: [delete, get, list, watch]}
   - {apiGroups: [""], resources: [pods/status], verbs: [patch, update]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, list, watch]}
 - name: resourcequota-controller
   rules:
   - {apiGroups: ["*"], resources: ["*"], verbs: [list, watch]}
@@ -373,7 +377,6 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [update]}
   - {apiGroups: [""], resources: [pods], verbs: [create, delete, get, list, watch]}
   - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
-  - {apiGroups: [""], resources: [services], verbs: [get]}
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [events], verbs: [watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
@@ -397,6 +400,7 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, update, watch]}
   - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [update]}
 - name: horizontal-pod-autoscaler
   rules:
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [get, list, watch]}
@@ -422,7 +426,6 @@ controllerRoles:
   - {apiGroups: [""], resources: [persistentvolumes], verbs: [get, list, patch, update, watch]}
   - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [persistentvolumeclaims/status], verbs: [patch, update]}
-  - {apiGroups: [""], resources: [services], verbs: [get]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
 - name: legacy-service-account-token-cleaner
   rules:
@@ -436,6 +439,7 @@ controllerRoles:
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims], verbs: [create, delete, get, list, patch, update, watch]}
   - {apiGroups: [resource.k8s.io], resources: [resourceclaims/status], verbs: [patch, update]}
   - {apiGroups: ["", events.k8s.io], resources: [events], verbs: [create, patch, update]}
+  - {apiGroups: [resource.k8s.io], resources: [resourceclaims/binding], verbs: [patch, update]}
 - name: route-controller
   rules:
   - {apiGroups: [""], resources: [nodes], verbs: [list, watch]}
@@ -485,6 +489,8 @@ controllerRoles:
   rules:
   - {apiGroups: ["*"], resources: ["*"], verbs: [list, patch]}
   - {apiGroups: [storagemigration.k8s.io], resources: [storageversionmigrations/status], verbs: [update]}
+  - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get]}
+  - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions/status], verbs: [patch]}
 # Controllers that upstream does not have. The controller manager does all listing and watching.
 - name: kaptan-component-cleaner
   rules:
@@ -548,16 +554,12 @@ roles:
 - name: system::leader-locking-kube-controller-manager
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [configmaps], verbs: [watch]}
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [kube-controller-manager], verbs: [get, update]}
   - {apiGroups: [coordination.k8s.io], resources: [leasecandidates, leases], verbs: [create, get, list, update, watch]}
   users: [system:kube-controller-manager]
   accounts: [kube-controller-manager, leader-election-controller]
 - name: system::leader-locking-kube-scheduler
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [configmaps], verbs: [watch]}
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [kube-scheduler], verbs: [get, update]}
   - {apiGroups: [coordination.k8s.io], resources: [leasecandidates, leases], verbs: [create, get, list, update, watch]}
   users: [system:kube-scheduler]
   accounts: [kube-scheduler]
