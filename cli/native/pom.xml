@@ -100,7 +100,7 @@
                   <createDependencyReducedPom>false</createDependencyReducedPom>
                   <artifactSet>
                     <excludes>
-                      <!-- Only Actuator serves metrics as protobuf. -->
+                      <!-- The executable serves no metrics as protobuf. -->
                       <exclude>io.prometheus:prometheus-metrics-exposition-formats</exclude>
                     </excludes>
                   </artifactSet>

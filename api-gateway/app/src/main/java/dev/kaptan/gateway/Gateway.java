@@ -30,6 +30,7 @@ import dev.kaptan.gateway.ui.WebUiFilter;
 import dev.kaptan.gateway.ui.WebUiSessions;
 import dev.kaptan.plugin.authorization.AccessListener;
 import dev.kaptan.service.Cleanups;
+import dev.kaptan.service.HostName;
 import dev.kaptan.service.tls.TlsContexts;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -173,6 +174,7 @@ public final class Gateway implements AutoCloseable {
                         access,
                         servers,
                         features,
+                        new ApiServerConfig.Instance(HostName.get(), GatewayFlags.of(properties)),
                         Clock.systemUTC(),
                         new SecureRandom());
     }
@@ -210,6 +212,7 @@ public final class Gateway implements AutoCloseable {
         var swaggerUi = new SwaggerUiFilter();
         return new HandlerChain(
                 engine,
+                properties.release(),
                 new RequestLimits(
                         limits.reading() + limits.mutating(),
                         limits.requests(),

@@ -1,7 +1,9 @@
 package dev.kaptan.gateway;
 
 import dev.kaptan.api.engine.server.metrics.DeferredMeters;
+import dev.kaptan.api.engine.server.metrics.NativeHistograms;
 import dev.kaptan.api.engine.server.metrics.RequestMetrics;
+import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.NativeImage;
@@ -29,7 +31,10 @@ final class GatewayMetrics {
         }
         new ProcessorMetrics().bindTo(meters);
         new ProcessMetrics().bindTo(meters);
-        return new RequestMetrics(new DeferredMeters(meters));
+        // The native executable has no protobuf writer.
+        boolean histograms = !NativeImage.ACTIVE && release.enables(FeatureGate.NATIVE_HISTOGRAMS);
+        return new RequestMetrics(
+                new DeferredMeters(meters), histograms ? new NativeHistograms(meters) : null);
     }
 
     /** Upstream's {@code kubernetes_build_info}, which alerts use to detect version skew. */

@@ -173,8 +173,7 @@ class AuthenticationTest {
         assertThat(response.statusCode()).isEqualTo(403);
         assertThat(Json.text(Json.parse(response.body()), "message"))
                 .isEqualTo(
-                        "users \"root\" is forbidden: User \"bob\" cannot impersonate resource"
-                                + " \"users\" in API group \"\" at the cluster scope");
+                        "forbidden: User \"bob\" cannot impersonate-on:user-info:get path \"/whoami\"");
     }
 
     @Test
@@ -192,7 +191,7 @@ class AuthenticationTest {
     @Test
     void rejectsImpersonatingGroupsWithoutAUser() throws Exception {
         var response = gateway.get(gateway.admin(), WHO, "Impersonate-Group", "ops");
-        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body()).contains("without impersonating a user");
     }
 }

@@ -3,7 +3,9 @@ package dev.kaptan.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.client.connect.KubernetesClientFactory;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.testing.Polling;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -133,7 +135,9 @@ abstract class HandlerChainContract {
     void refusesImpersonationWithoutAUser(String header) {
         var response = get(CONFIG_MAPS, header, "dev");
 
-        assertThat(response.code()).isEqualTo(500);
+        boolean constrained =
+                new ServerRelease(admin).get().enables(FeatureGate.CONSTRAINED_IMPERSONATION);
+        assertThat(response.code()).isEqualTo(constrained ? 400 : 500);
         assertThat(text(response)).contains("without impersonating a user");
     }
 

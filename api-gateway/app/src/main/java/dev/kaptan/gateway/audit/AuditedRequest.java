@@ -34,6 +34,7 @@ final class AuditedRequest implements AuditRecorder {
     private final AuditAnnotations annotations = new AuditAnnotations();
     private final ObjectNode target;
     private @Nullable User impersonated;
+    private @Nullable String impersonationConstraint;
     private @Nullable JsonNode requestObject;
     private @Nullable JsonNode responseObject;
     private @Nullable Status failure;
@@ -60,7 +61,8 @@ final class AuditedRequest implements AuditRecorder {
     }
 
     @Override
-    public void recordImpersonation(User user) {
+    public void recordImpersonation(User user, @Nullable String constraint) {
+        impersonationConstraint = constraint;
         impersonated = user.equals(requestInfo.user()) ? null : user;
     }
 
@@ -142,6 +144,10 @@ final class AuditedRequest implements AuditRecorder {
         event.set("user", user(requestInfo.user()));
         if (impersonated != null) {
             event.set("impersonatedUser", user(impersonated));
+        }
+        if (impersonationConstraint != null) {
+            event.putObject("authenticationMetadata")
+                    .put("impersonationConstraint", impersonationConstraint);
         }
         event.putArray("sourceIPs").add(requestInfo.address());
         if (!requestInfo.userAgent().isEmpty()) {

@@ -13,6 +13,7 @@ import dev.kaptan.api.engine.admission.OwnerReferencesPermissionEnforcement;
 import dev.kaptan.api.engine.admission.PersistentVolumeClaimResize;
 import dev.kaptan.api.engine.admission.PodResizeValidator;
 import dev.kaptan.api.engine.admission.PodSecurityAdmission;
+import dev.kaptan.api.engine.admission.PodTopologyLabels;
 import dev.kaptan.api.engine.admission.PriorityAdmission;
 import dev.kaptan.api.engine.admission.RbacEscalationAdmission;
 import dev.kaptan.api.engine.admission.RuntimeClassAdmission;
@@ -26,6 +27,7 @@ import dev.kaptan.api.engine.admission.certificate.CertificateSubjectRestriction
 import dev.kaptan.api.engine.admission.certificate.ClusterTrustBundleAttest;
 import dev.kaptan.api.engine.admission.certificate.CsrConditionTimeDefaulter;
 import dev.kaptan.api.engine.admission.certificate.PodCertificateVerifier;
+import dev.kaptan.api.engine.admission.device.ClaimStatusAuthorization;
 import dev.kaptan.api.engine.admission.device.DeviceRequestAdmission;
 import dev.kaptan.api.engine.admission.device.DeviceTaintTimeDefaulter;
 import dev.kaptan.api.engine.admission.limitrange.LimitRanger;
@@ -92,7 +94,8 @@ record AdmissionChainFactory(
                         new CertificateSigning(authorizer),
                         new ClusterTrustBundleAttest(authorizer),
                         new CertificateSubjectRestriction(),
-                        new DefaultIngressClass(resources)),
+                        new DefaultIngressClass(resources),
+                        new PodTopologyLabels(resources)),
                 builtIn ->
                         GuardedAdmission.of(
                                 config.features().plugins(),
@@ -116,6 +119,7 @@ record AdmissionChainFactory(
                         new DeviceTaintTimeDefaulter(config.clock()),
                         new RbacEscalationAdmission(roles),
                         new DeviceRequestAdmission(resources),
+                        new ClaimStatusAuthorization(resources.kinds().release(), authorizer),
                         new IgnoredFieldWarner(resources),
                         new MandatoryFlowControlAdmission(),
                         new TerminatingCrdAdmission(terminating)));

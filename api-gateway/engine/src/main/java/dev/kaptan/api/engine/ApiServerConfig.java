@@ -12,10 +12,16 @@ import dev.kaptan.helpers.UserException;
 import dev.kaptan.plugin.Plugins;
 import dev.kaptan.plugin.authentication.TokenAuthenticator;
 
+import org.jspecify.annotations.Nullable;
+
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
@@ -29,6 +35,7 @@ public record ApiServerConfig(
         Security security,
         Backends backends,
         Features features,
+        Instance instance,
         Clock clock,
         RandomGenerator random) {
 
@@ -105,6 +112,41 @@ public record ApiServerConfig(
      *     controllers that get a ClusterRole
      */
     public record Features(ServedApis apis, AdmissionConfig admission, Plugins plugins) {}
+
+    /**
+     * What tells this server from others of its cluster.
+     *
+     * @param hostName names the server's identity Lease; null for a server inside another program,
+     *     which keeps none
+     * @param flags further entries of {@code /flagz}, by upstream's names. None may be a secret
+     */
+    public record Instance(@Nullable String hostName, Map<String, String> flags) {
+
+        public static final Instance EMBEDDED = new Instance(null, Map.of());
+
+        public Instance {
+            flags = Map.copyOf(flags);
+        }
+    }
+
+    /** Returns the settings that {@code /flagz} shows, by the names of upstream's flags. */
+    Map<String, String> flags() {
+        var flags = new TreeMap<>(instance.flags());
+        var release = features.apis().release();
+        flags.put("advertise-address", network.advertiseAddress());
+        flags.put("secure-port", String.valueOf(network.advertisePort()));
+        flags.put("service-cluster-ip-range", network.serviceCidr());
+        flags.put(
+                "service-account-issuer", List.of(security.serviceAccounts().issuer()).toString());
+        flags.put("emulated-version", "[" + release + "]");
+        flags.put("enable-admission-plugins", listed(features.admission().enabled()));
+        flags.put("disable-admission-plugins", listed(features.admission().disabled()));
+        return flags;
+    }
+
+    private static String listed(Set<String> names) {
+        return "[" + String.join(",", new TreeSet<>(names)) + "]";
+    }
 
     /**
      * The keys that sign and verify ServiceAccount tokens.

@@ -12,11 +12,13 @@ import dev.kaptan.api.engine.authorization.node.NodeAuthorizer;
 import dev.kaptan.api.engine.authorization.rbac.RbacAuthorizer;
 import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
 import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
+import dev.kaptan.api.engine.bootstrap.IdentityLease;
 import dev.kaptan.api.engine.bootstrap.StartupSteps;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheckRunner;
 import dev.kaptan.api.engine.endpoints.discovery.NonResourceHandler;
 import dev.kaptan.api.engine.endpoints.discovery.OidcDiscoveryHandler;
+import dev.kaptan.api.engine.endpoints.discovery.ZPages;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowRulesCache;
 import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
@@ -99,6 +101,7 @@ final class ApiServerEngine implements ApiServer {
 
     private final ServiceAllocator services;
     private final ClusterBootstrap bootstrap;
+    private final Runnable identity;
     private @Nullable BootstrapTaskScheduler restorer;
     private final CrdController crds;
     private final ApiAggregator aggregation;
@@ -168,6 +171,17 @@ final class ApiServerEngine implements ApiServer {
                         config.network().hostLocal(),
                         config.features().plugins(),
                         config.clock());
+        String host = config.instance().hostName();
+        this.identity =
+                host == null
+                        ? () -> {}
+                        : new IdentityLease(
+                                resources,
+                                pipeline,
+                                deletion,
+                                host,
+                                config.clock(),
+                                config.random());
         this.aggregation =
                 new ApiAggregator(
                         registry,
@@ -180,6 +194,7 @@ final class ApiServerEngine implements ApiServer {
                         () -> disabledKinds.removeFrom(registry.current().kinds()),
                         aggregation::versions,
                         health,
+                        new ZPages(resources.kinds().release(), config.flags(), config.clock()),
                         IpAddress.withPort(
                                 config.network().advertiseAddress(),
                                 config.network().advertisePort()));
@@ -239,12 +254,15 @@ final class ApiServerEngine implements ApiServer {
         resources.warmUp();
         StartupSteps.run(
                 () -> bootstrap.run(config.backends().extensions().authentication()),
+                identity,
                 services::repair,
                 crds::start,
                 aggregation::start);
         restorer =
                 bootstrap.restore(
-                        config.backends().extensions().authentication(), services::repair);
+                        config.backends().extensions().authentication(),
+                        services::repair,
+                        identity);
         serving = true;
     }
 
@@ -279,8 +297,8 @@ final class ApiServerEngine implements ApiServer {
                 new CreateHandler(pipeline, encoder),
                 new UpdateHandler(pipeline, encoder),
                 new PatchHandler(pipeline, encoder, config.clock()),
-                new DeleteHandler(deletion, encoder),
-                new DeleteCollectionHandler(deletion, encoder),
+                new DeleteHandler(deletion, encoder, resources.kinds().release(), authorizer),
+                new DeleteCollectionHandler(deletion, encoder, resources.kinds().release()),
                 subresources(pipeline, deletion, admission, encoder),
                 new ReviewHandler(
                         authorizer,

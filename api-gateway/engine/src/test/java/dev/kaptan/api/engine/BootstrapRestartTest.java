@@ -12,6 +12,24 @@ import java.time.Clock;
 class BootstrapRestartTest {
 
     @Test
+    void aRestartAddsTheRulesThatARoleOfAnEarlierVersionLacks() {
+        var role = "/apis/rbac.authorization.k8s.io/v1/clusterroles/system:aggregate-to-view";
+        var store = new InMemoryKeyValueStore(Clock.systemUTC());
+        var earlier = new TestServer(Clock.systemUTC(), store);
+        var current = earlier.get(role);
+        var old = current.deepCopy();
+        old.withArray("rules")
+                .removeIf(rule -> rule.toString().matches(".*(events.k8s.io|extensions).*"));
+        assertThat(earlier.put(role, old).path("rules")).hasSize(current.path("rules").size() - 2);
+        earlier.server.close();
+
+        try (var restarted = new TestServer(Clock.systemUTC(), store)) {
+            assertThat(restarted.get(role).path("rules"))
+                    .containsExactlyInAnyOrderElementsOf(current.path("rules"));
+        }
+    }
+
+    @Test
     void aRestartRewritesNoBootstrapObject() {
         var store = new InMemoryKeyValueStore(Clock.systemUTC());
         new TestServer(Clock.systemUTC(), store).server.close();

@@ -230,6 +230,9 @@ class EncryptedObjectsTest {
         loseKeyOf("lost", "other");
         try (var server = server()) {
             server.delete(SECRETS + "/lost?dryRun=All");
+            server.delete(
+                    SECRETS
+                            + "/lost?dryRun=All&ignoreStoreReadErrorWithClusterBreakingPotential=true");
             server.delete(SECRETS + "?labelSelector=a=b");
             assertThat(
                             server.failure(

@@ -306,6 +306,7 @@ class NodeAccessTest {
                         object,
                         (ObjectNode) input.get("old"),
                         user.equals("admin") ? User.of(user) : User.of(user, "system:nodes"),
+                        "update",
                         false,
                         Json.object(),
                         new WriteSideEffects(),

@@ -228,6 +228,7 @@ final class TestServer implements AutoCloseable {
                                 new ApiServerConfig.Backends(
                                         webhooks, usage, TestServer::components, extensions),
                                 new ApiServerConfig.Features(apis, admission, plugins),
+                                ApiServerConfig.Instance.EMBEDDED,
                                 clock,
                                 new SynchronizedRandom(42)));
         awaitReadiness();

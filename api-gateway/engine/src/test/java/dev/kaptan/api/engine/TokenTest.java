@@ -268,5 +268,25 @@ class TokenTest {
 
         assertThat(userOf(stored)).isEqualTo("system:serviceaccount:default:default");
         assertThatThrownBy(() -> userOf(token(request))).hasMessageContaining("does not match");
+
+        var tracking =
+                cluster.get(
+                        "/api/v1/namespaces/kube-system/configmaps/kube-apiserver-legacy-service-account-token-tracking");
+        var used = cluster.get(secrets + "/t");
+        assertThat(
+                        used.at("/metadata/labels")
+                                .path("kubernetes.io/legacy-token-last-used")
+                                .asString())
+                .matches("\\d{4}-\\d\\d-\\d\\d")
+                .isGreaterThanOrEqualTo(tracking.at("/data/since").asString());
+        assertThat(userOf(stored)).isNotEmpty();
+        assertThat(cluster.get(secrets + "/t")).as("one write a day").isEqualTo(used);
+
+        cluster.merge(
+                secrets + "/t",
+                "{\"metadata\": {\"labels\": {\"kubernetes.io/legacy-token-invalid-since\":"
+                        + " \"2020-01-01\"}}}");
+        cluster.get(secrets); // brings the cache up to date
+        assertThatThrownBy(() -> userOf(stored)).hasMessageContaining("has been marked invalid");
     }
 }

@@ -21,11 +21,12 @@ final class KaptanRunner implements AutoCloseable {
     private static final Duration BUSY_STEP = Duration.ofSeconds(2);
     private static final Duration TICK = Duration.ofSeconds(1);
 
-    private final KaptanControlPlane kaptan = new KaptanControlPlane(KubernetesRelease.V1_34);
+    private final KaptanControlPlane kaptan;
     private final ReentrantLock lock = new ReentrantLock(true);
 
     /** Starts the controllers and the scheduler. */
-    KaptanRunner() {
+    KaptanRunner(KubernetesRelease release) {
+        kaptan = new KaptanControlPlane(release);
         kaptan.cluster().enableComponents();
     }
 

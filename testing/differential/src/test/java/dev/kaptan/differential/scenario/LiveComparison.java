@@ -2,6 +2,7 @@ package dev.kaptan.differential.scenario;
 
 import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.Observation;
+import dev.kaptan.differential.UpstreamControlPlane;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,6 +87,7 @@ final class LiveComparison {
     private Result attempt(Scenario scenario) throws InterruptedException {
         var ours = kaptan.run(scenario);
         var theirs = upstream.run(scenario, ours);
-        return new Result(scenario, theirs, scenario.compare(theirs, ours));
+        return new Result(
+                scenario, theirs, scenario.compare(UpstreamControlPlane.release(), theirs, ours));
     }
 }

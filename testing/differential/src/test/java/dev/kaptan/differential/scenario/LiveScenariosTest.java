@@ -34,7 +34,7 @@ class LiveScenariosTest {
                         .filter(scenario -> SELECTED.matcher(scenario.name()).find())
                         .toList();
         try (var upstream = new UpstreamRunner(directory, TIMEOUT);
-                var kaptan = new KaptanRunner()) {
+                var kaptan = new KaptanRunner(UpstreamControlPlane.release())) {
             var results = new LiveComparison(kaptan, upstream, ATTEMPTS).run(scenarios);
 
             var recorded = ScenarioRecording.selection();

@@ -90,17 +90,19 @@ record Scenario(
     /**
      * Returns the differences that have no stated reason, each at the step where it first shows.
      */
-    List<Difference> compare(List<Observation> upstream, List<Observation> kaptan) {
+    List<Difference> compare(
+            KubernetesRelease release, List<Observation> upstream, List<Observation> kaptan) {
         var bySummary = new LinkedHashMap<String, Difference>();
         for (int step = 0; step < steps.size(); step++) {
-            compare(step, upstream.get(step), kaptan.get(step))
+            compare(release, step, upstream.get(step), kaptan.get(step))
                     .forEach(found -> bySummary.putIfAbsent(found.summary(), found));
         }
         return List.copyOf(bySummary.values());
     }
 
-    List<Difference> compare(int step, Observation upstream, Observation kaptan) {
+    List<Difference> compare(
+            KubernetesRelease release, int step, Observation upstream, Observation kaptan) {
         return AcceptedDifferences.unexplained(
-                KubernetesRelease.V1_34, upstream.compareWith(kaptan, caseName(step)));
+                release, upstream.compareWith(kaptan, caseName(step)));
     }
 }

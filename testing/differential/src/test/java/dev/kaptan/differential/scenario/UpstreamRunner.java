@@ -62,7 +62,13 @@ final class UpstreamRunner implements AutoCloseable {
             int index = observations.size();
             Function<Observation, List<String>> differences =
                     seen ->
-                            scenario.compare(index, seen, kaptan.get(index)).stream()
+                            scenario
+                                    .compare(
+                                            UpstreamControlPlane.release(),
+                                            index,
+                                            seen,
+                                            kaptan.get(index))
+                                    .stream()
                                     .map(Difference::summary)
                                     .toList();
             run.perform(step);

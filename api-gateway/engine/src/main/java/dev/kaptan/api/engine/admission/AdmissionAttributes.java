@@ -19,6 +19,7 @@ import java.util.Objects;
  * The server's side of an {@link AdmissionRequest}, with what some built-in plugins need beyond the
  * public interface: the served resource, reservations and the reinvocation state.
  *
+ * @param verb the verb with which the request was authorized, such as {@code patch}
  * @param effects the side effects of this attempt
  * @param listed what {@link #lister} reads; null for built-in plugins, which have the registry
  */
@@ -31,6 +32,7 @@ public record AdmissionAttributes(
         @Nullable ObjectNode object,
         @Nullable ObjectNode oldObject,
         User user,
+        String verb,
         boolean dryRun,
         ObjectNode options,
         WriteSideEffects effects,
@@ -115,6 +117,7 @@ public record AdmissionAttributes(
                 object == null ? null : stable.convert(object),
                 oldObject == null ? null : stable.convert(oldObject),
                 user,
+                verb,
                 dryRun,
                 options,
                 effects,
@@ -146,6 +149,7 @@ public record AdmissionAttributes(
                 after,
                 before,
                 user,
+                verb,
                 dryRun,
                 newOptions,
                 newEffects,

@@ -14,7 +14,6 @@ import java.util.List;
 public final class ImpersonationPermissions {
 
     private static final String AUTHENTICATION = "authentication.k8s.io";
-    private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     private ImpersonationPermissions() {}
 
@@ -25,29 +24,58 @@ public final class ImpersonationPermissions {
      *     permission
      */
     public static List<RequestInfo> of(User user, List<String> groups) {
+        return of("impersonate", "", user, groups);
+    }
+
+    /** Like {@link #of(User, List)}, for a verb of constrained impersonation. */
+    static List<RequestInfo> constrained(String verb, User user, List<String> groups) {
+        return of(verb, AUTHENTICATION, user, groups);
+    }
+
+    private static List<RequestInfo> of(
+            String verb, String apiGroup, User user, List<String> groups) {
         var needed = new ArrayList<RequestInfo>();
-        needed.add(userAccess(user.name()));
-        groups.forEach(group -> needed.add(access("", "groups", "", "", group)));
+        var account = ServiceAccountName.parse(user.name());
+        needed.add(
+                account == null
+                        ? access(verb, apiGroup, "users", "", "", user.name())
+                        : access(
+                                verb,
+                                apiGroup,
+                                "serviceaccounts",
+                                "",
+                                account.namespace(),
+                                account.name()));
+        if (!user.uid().isEmpty()) {
+            needed.add(access(verb, AUTHENTICATION, "uids", "", "", user.uid()));
+        }
+        groups.forEach(group -> needed.add(access(verb, apiGroup, "groups", "", "", group)));
         user.extra()
                 .forEach((key, values) ->
                         values.forEach(value ->
-                                needed.add(access(AUTHENTICATION, "userextras", key, "", value))));
-        if (!user.uid().isEmpty()) {
-            needed.add(access(AUTHENTICATION, "uids", "", "", user.uid()));
-        }
+                                needed.add(
+                                        access(
+                                                verb,
+                                                AUTHENTICATION,
+                                                "userextras",
+                                                key,
+                                                "",
+                                                value))));
         return needed;
     }
 
-    private static RequestInfo userAccess(String name) {
-        var parts = name.split(":", -1);
-        return name.startsWith(SERVICE_ACCOUNT) && parts.length == 4
-                ? access("", "serviceaccounts", "", parts[2], parts[3])
-                : access("", "users", "", "", name);
+    /** Returns the permission to impersonate a Node with a verb of constrained impersonation. */
+    static RequestInfo ofNode(String verb, String node) {
+        return access(verb, AUTHENTICATION, "nodes", "", "", node);
     }
 
     private static RequestInfo access(
-            String group, String resource, String subresource, String namespace, String name) {
-        return new RequestInfo(
-                true, "impersonate", "", group, "", namespace, resource, subresource, name);
+            String verb,
+            String group,
+            String resource,
+            String subresource,
+            String namespace,
+            String name) {
+        return new RequestInfo(true, verb, "", group, "v1", namespace, resource, subresource, name);
     }
 }

@@ -32,7 +32,8 @@ public record PermissionChecker(Authorizer authorizer) {
         };
     }
 
-    private static ApiException denial(User user, RequestInfo request, String reason) {
+    /** Returns the Forbidden error for a request that an authorizer has not allowed. */
+    public static ApiException denial(User user, RequestInfo request, String reason) {
         if (!request.resourceRequest()) {
             return ApiException.pathDenied(user.name(), request.verb(), request.path(), reason);
         }

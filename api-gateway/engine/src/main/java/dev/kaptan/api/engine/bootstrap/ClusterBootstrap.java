@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.bootstrap;
 
+import dev.kaptan.api.engine.authentication.token.LegacyTokenTracker;
 import dev.kaptan.api.engine.bootstrap.DeletedDefaultsRestorer.BuiltInObject;
 import dev.kaptan.api.engine.extension.aggregation.LocalApiServices;
 import dev.kaptan.api.engine.registry.ServedResource;
@@ -21,6 +22,7 @@ import dev.kaptan.service.concurrent.BlockingIoThreads;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,9 +36,9 @@ public final class ClusterBootstrap {
     static final List<String> NAMESPACES =
             List.of("default", "kube-system", "kube-public", "kube-node-lease");
 
-    private static final User SELF = User.of("system:apiserver", User.MASTERS_GROUP);
+    static final User SELF = User.of("system:apiserver", User.MASTERS_GROUP);
 
-    private static final String MANAGER = "kube-apiserver";
+    static final String MANAGER = "kube-apiserver";
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String FLOWS = "flowcontrol.apiserver.k8s.io";
     private static final String LEVELS = "prioritylevelconfigurations";
@@ -49,6 +51,7 @@ public final class ClusterBootstrap {
     private final List<ServiceIpRange> ranges;
     private final int port;
     private final Plugins plugins;
+    private final Clock clock;
     private final LeaseEndpointReconciler servers;
     private final FlowControlDefaults flows = FlowControlDefaults.read();
     private final FlowSchemaStatusUpdater statusUpdater;
@@ -77,6 +80,7 @@ public final class ClusterBootstrap {
         this.ranges = ranges;
         this.port = advertisePort;
         this.plugins = plugins;
+        this.clock = clock;
         // The endpoint of the kubernetes Service has that Service's family.
         boolean isIpv6Loopback =
                 ranges.getFirst().family() == IpFamily.IPV6 && advertiseAddress.startsWith("127.");
@@ -104,10 +108,16 @@ public final class ClusterBootstrap {
         runConcurrently(rbac());
         runConcurrently(flowControl());
         runConcurrently(Stream.concat(extensions(extensions), statusUpdater.pendingUpdates()));
-        runConcurrently(Stream.concat(kubernetes(service()), Stream.of(this::serviceRange)));
+        runConcurrently(
+                Stream.concat(
+                        kubernetes(service()), Stream.of(this::serviceRange, this::tokenTracking)));
         if (resources.find("scheduling.k8s.io", "v1", "priorityclasses") != null) {
             runConcurrently(SystemPriorityClasses.all().stream().map(this::ensurePriorityClass));
         }
+    }
+
+    private void tokenTracking() {
+        ensure("", "v1", "configmaps", LegacyTokenTracker.configMap(clock));
     }
 
     private KubernetesService service() {
@@ -124,12 +134,15 @@ public final class ClusterBootstrap {
      *
      * @param extensions as for {@link #run}
      * @param others an additional task to run every few seconds
+     * @param identity another such task, which the others must not delay
      */
-    public BootstrapTaskScheduler restore(Map<String, String> extensions, Runnable others) {
+    public BootstrapTaskScheduler restore(
+            Map<String, String> extensions, Runnable others, Runnable identity) {
         var levels = flows.priorityLevels();
         var schemas = flows.flowSchemas();
         return new BootstrapTaskScheduler(
                 List.of(
+                        identity,
                         new DeletedDefaultsRestorer(() -> defaults(extensions), pipeline),
                         () -> {
                             kubernetes(service()).forEach(Runnable::run);
@@ -145,10 +158,10 @@ public final class ClusterBootstrap {
     /** Returns the default objects, with Namespaces before the objects in them. */
     private Stream<BuiltInObject> defaults(Map<String, String> extensions) {
         var rbac = RbacDefaults.read(plugins);
-        List<ObjectNode> configMaps =
-                extensions.isEmpty()
-                        ? List.of()
-                        : List.of(ExtensionAuthConfigMap.configMap(extensions));
+        var configMaps = new ArrayList<>(List.of(LegacyTokenTracker.configMap(clock)));
+        if (!extensions.isEmpty()) {
+            configMaps.add(ExtensionAuthConfigMap.configMap(extensions));
+        }
         return Stream.of(
                         defaults(
                                 "",

@@ -6,7 +6,7 @@ import dev.kaptan.api.engine.endpoints.audit.AuditAnnotations;
 import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.rest.write.HeapPressureLimit;
-import dev.kaptan.api.engine.server.authentication.ImpersonationRequest;
+import dev.kaptan.api.engine.server.authentication.ImpersonationAuthorizer;
 import dev.kaptan.api.engine.server.authentication.RequestAuthenticator;
 import dev.kaptan.api.engine.server.exchange.AuthenticatedUser;
 import dev.kaptan.api.engine.server.exchange.BackendForwarder;
@@ -22,6 +22,8 @@ import dev.kaptan.api.engine.server.flowcontrol.PriorityAndFairness;
 import dev.kaptan.api.engine.server.metrics.RequestMetrics;
 import dev.kaptan.api.engine.storage.StoreException;
 import dev.kaptan.api.engine.webhook.WebhookLatencyTracker;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authorization.Authorizer;
 
@@ -70,12 +72,14 @@ public final class HandlerChain implements AutoCloseable {
     private final HeapPressureLimit heap;
     private final FairShareLimiter requestMemory;
     private final ResponseSender responses;
+    private final ImpersonationAuthorizer impersonations;
 
     /**
      * @param engine returns the current engine, which may change while the server starts
      */
     public HandlerChain(
             Supplier<ApiServer> engine,
+            KubernetesRelease release,
             RequestLimits limits,
             RequestMetrics metrics,
             ChainPorts ports) {
@@ -92,7 +96,10 @@ public final class HandlerChain implements AutoCloseable {
         requestMemory = new FairShareLimiter(heapBytes / REQUEST_HEAP_DIVISOR);
         responses =
                 new ResponseSender(
-                        metrics, new FairShareLimiter(heapBytes / RESPONSE_HEAP_DIVISOR));
+                        metrics,
+                        new FairShareLimiter(heapBytes / RESPONSE_HEAP_DIVISOR),
+                        release.enables(FeatureGate.WATCH_LIST_COMPRESSION));
+        impersonations = new ImpersonationAuthorizer(release, ports.listener());
         deadlines = new RequestTimeoutEnforcer(limits.timeout());
     }
 
@@ -170,15 +177,10 @@ public final class HandlerChain implements AutoCloseable {
                     new AuthenticatedUser(
                             ports.users().apply(caller.user()), caller.certificateExpiry()));
             exchange.setAudit(ports.auditor().begin(exchange, exchange.user()));
-            var impersonation = ImpersonationRequest.of(exchange);
+            var impersonation = impersonations.authorize(exchange, engine.get().authorizer());
             if (impersonation != null) {
-                var permissions =
-                        new PermissionChecker(reportingDenials(engine.get().authorizer()));
-                for (var needed : impersonation.requiredPermissions()) {
-                    permissions.require(exchange.user(), needed);
-                }
                 exchange.setUser(AuthenticatedUser.of(ports.users().apply(impersonation.user())));
-                exchange.audit().recordImpersonation(exchange.user());
+                exchange.audit().recordImpersonation(exchange.user(), impersonation.constraint());
             } else if (caller.certificateExpiry() != null) {
                 metrics.onCertificate(caller.certificateExpiry());
             }
@@ -234,7 +236,7 @@ public final class HandlerChain implements AutoCloseable {
                 .require(request.user(), request.info());
         var path = request.info().path();
         if (path.equals("/metrics")) {
-            return metrics.meters().scrape(request.accept());
+            return metrics.scrape(request.accept());
         }
         var endpoint = ports.paths().get(path);
         return endpoint == null

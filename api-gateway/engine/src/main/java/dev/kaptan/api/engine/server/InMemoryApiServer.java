@@ -110,8 +110,9 @@ public final class InMemoryApiServer implements AutoCloseable {
         chain =
                 new HandlerChain(
                         () -> engine,
+                        settings.apis().release(),
                         RequestLimits.DEFAULT,
-                        new RequestMetrics(meters),
+                        new RequestMetrics(meters, null),
                         new ChainPorts(
                                 access.publicPaths(),
                                 settings.auditor(),
@@ -139,6 +140,7 @@ public final class InMemoryApiServer implements AutoCloseable {
                         settings.extensions()),
                 new ApiServerConfig.Features(
                         settings.apis(), settings.admission(), settings.plugins()),
+                ApiServerConfig.Instance.EMBEDDED,
                 settings.clock(),
                 new SecureRandom());
     }

@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Rejects device selectors that do not compile or are too costly. Also rejects admin access to
@@ -39,13 +40,15 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
     public void validate(AdmissionRequest view) {
         var request = AdmissionAttributes.of(view).stable();
         var kind = request.served().kind();
-        if (!kind.group().equals(GROUP)
-                || request.object() == null
-                || !request.subresource().isEmpty()) {
+        if (!kind.group().equals(GROUP) || request.object() == null) {
             return;
         }
-        Field spec = Field.of(request.requireObject()).get("spec");
-        switch (kind.plural()) {
+        Field root = Field.of(request.requireObject());
+        Field spec = root.get("spec");
+        switch (request.subresource().isEmpty()
+                ? kind.plural()
+                : kind.plural() + "/" + request.subresource()) {
+            case "resourceclaims/status" -> allocation(request, root);
             case "deviceclasses" -> deviceClass(request, spec);
             case "resourceclaims" -> claim(request, spec);
             case "resourceclaimtemplates" -> claim(request, spec.get("spec"));
@@ -72,6 +75,22 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
         resource.invalidIf(
                 resource.isSet() && !ResourceNames.isExtended(resource.text()),
                 "must be a valid extended resource name");
+    }
+
+    /** Checks an allocation that newly grants admin access. */
+    private void allocation(AdmissionRequest request, Field claim) {
+        ObjectNode old = request.oldObject();
+        if (old == null || adminResult(Field.of(old)).isEmpty()) {
+            adminResult(claim)
+                    .ifPresent(flag -> requireAdminAccessLabel(request.namespace(), flag));
+        }
+    }
+
+    private static Optional<Field> adminResult(Field claim) {
+        return claim.get("status", "allocation", "devices", "results").items().stream()
+                .map(result -> result.get("adminAccess"))
+                .filter(Field::flag)
+                .findFirst();
     }
 
     /** Validates a new claim's device requests. Updates cannot change the spec. */

@@ -48,6 +48,7 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
     private final TokenKeys keys;
     private final String issuer;
     private final Clock clock;
+    private final LegacyTokenTracker tracker;
 
     /** Verified tokens by hash, because checking signatures and parsing objects is expensive. */
     private final Map<String, VerifiedToken> verified = new ConcurrentHashMap<>();
@@ -77,6 +78,7 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
         this.keys = keys;
         this.issuer = issuer;
         this.clock = clock;
+        this.tracker = new LegacyTokenTracker(resources.require("", "v1", "secrets"), clock);
     }
 
     /** Returns the {@code iss} claim, which is also the default audience. */
@@ -103,6 +105,10 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
             List<BoundVersion> bound = requireBoundObjectsExist(claims);
             requireStoredCopy(claims, token);
             verified.replace(hash, new VerifiedToken(claims, known.user(), bound));
+        }
+        BoundObjectRef secret = tokenSecret(claims);
+        if (secret != null) {
+            tracker.onUse(claims.namespace(), secret.name());
         }
         return new Identity(known.user(), meant);
     }
@@ -174,12 +180,19 @@ public final class ServiceAccountTokenService implements TokenAuthenticator {
         return List.copyOf(bound);
     }
 
+    /** Returns the Secret that holds the token, or null if it is an ordinary bound token. */
+    private static @Nullable BoundObjectRef tokenSecret(TokenClaims claims) {
+        return claims.secret() != null
+                        && Duration.between(claims.issuedAt(), claims.expiresAt()).toSeconds()
+                                >= MAX_LIFETIME_SECONDS
+                ? claims.secret()
+                : null;
+    }
+
     /** Revokes the token of a token Secret once the Secret holds another one (ADR 66). */
     private void requireStoredCopy(TokenClaims claims, String token) {
-        BoundObjectRef secret = claims.secret();
-        if (secret == null
-                || Duration.between(claims.issuedAt(), claims.expiresAt()).toSeconds()
-                        < MAX_LIFETIME_SECONDS) {
+        BoundObjectRef secret = tokenSecret(claims);
+        if (secret == null) {
             return;
         }
         String encoded = Base64.getEncoder().encodeToString(token.getBytes(StandardCharsets.UTF_8));

@@ -121,6 +121,7 @@ public final class NonResourceHandler {
     private final Supplier<Kinds> kinds;
     private final Supplier<List<AggregatedGroupVersion>> remote;
     private final HealthEndpoints health;
+    private final ZPages zPages;
     private final String serverAddress;
     private ApiDocuments apiDocuments;
 
@@ -135,7 +136,9 @@ public final class NonResourceHandler {
             Supplier<Kinds> kinds,
             Supplier<List<AggregatedGroupVersion>> remote,
             HealthCheckRunner checks,
+            ZPages zPages,
             String serverAddress) {
+        this.zPages = zPages;
         this.kinds = kinds;
         this.remote = remote;
         this.health = new HealthEndpoints(checks);
@@ -186,6 +189,7 @@ public final class NonResourceHandler {
                 }
                 yield health.serviceLevelIndicators();
             }
+            case "statusz", "flagz" -> zPages.serve(request.info().path(), request.accept());
             case "healthz", "livez", "readyz" ->
                     health.serve(
                             parts.getFirst(),
@@ -290,7 +294,7 @@ public final class NonResourceHandler {
         return ResponseEncoder.tree(200, tree, OutputFormat.JSON, List.of());
     }
 
-    private static ObjectNode paths(ApiDocuments apiDocuments) {
+    private ObjectNode paths(ApiDocuments apiDocuments) {
         Kinds kinds = apiDocuments.kinds();
         var paths = new ArrayList<>(List.of("/api", "/apis"));
         for (String group : kinds.groups()) {
@@ -308,6 +312,7 @@ public final class NonResourceHandler {
                     .forEach(version -> paths.add("/apis/" + group + "/" + version));
         }
         paths.addAll(FIXED_PATHS);
+        paths.addAll(zPages.paths());
         ObjectNode document = Json.object();
         ArrayNode array = document.putArray("paths");
         paths.stream().distinct().sorted().forEach(array::add);

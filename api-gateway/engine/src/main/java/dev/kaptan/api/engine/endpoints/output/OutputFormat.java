@@ -4,14 +4,9 @@ import dev.kaptan.api.engine.endpoints.request.ApiRequest;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -133,9 +128,7 @@ public record OutputFormat(
 
     /** Returns the supported formats that the client accepts, most preferred first. */
     private static Stream<OutputFormat> accepted(String accept) {
-        return Arrays.stream(accept.split(","))
-                .map(AcceptClause::parse)
-                .sorted(Comparator.comparingDouble(AcceptClause::quality).reversed())
+        return AcceptClause.byPreference(accept).stream()
                 .map(AcceptClause::format)
                 .filter(Objects::nonNull);
     }
@@ -158,63 +151,5 @@ public record OutputFormat(
                     throw ApiException.badRequest(
                             "unrecognized includeObject value: \"" + parameter + "\"");
         };
-    }
-
-    /** One alternative of an Accept header. */
-    private record AcceptClause(String type, Map<String, String> parameters) {
-
-        static AcceptClause parse(String text) {
-            String[] parts = text.strip().split(";");
-            var parameters = new TreeMap<String, String>();
-            for (String part : Arrays.asList(parts).subList(1, parts.length)) {
-                int equals = part.indexOf('=');
-                if (equals > 0) {
-                    parameters.put(
-                            part.substring(0, equals).strip(), part.substring(equals + 1).strip());
-                }
-            }
-            return new AcceptClause(parts[0].strip(), parameters);
-        }
-
-        double quality() {
-            try {
-                return Double.parseDouble(parameters.getOrDefault("q", "1"));
-            } catch (NumberFormatException e) {
-                return 0;
-            }
-        }
-
-        @Nullable OutputFormat format() {
-            Syntax syntax = syntax();
-            View view = view();
-            boolean served = syntax != Syntax.PROTOBUF || view != View.TABLE;
-            return syntax == null || view == null || !served
-                    ? null
-                    : new OutputFormat(syntax, view, IncludeObjectPolicy.METADATA);
-        }
-
-        private @Nullable Syntax syntax() {
-            return switch (type) {
-                case "application/json", "*/*", "application/*", "" -> Syntax.JSON;
-                case "application/yaml" -> Syntax.YAML;
-                case "application/vnd.kubernetes.protobuf" -> Syntax.PROTOBUF;
-                default -> null;
-            };
-        }
-
-        private @Nullable View view() {
-            if (!parameters.containsKey("as")) {
-                return View.OBJECT;
-            }
-            if (!parameters.getOrDefault("g", "").equals("meta.k8s.io")
-                    || !parameters.getOrDefault("v", "").startsWith("v1")) {
-                return null;
-            }
-            return switch (parameters.get("as")) {
-                case "Table" -> View.TABLE;
-                case "PartialObjectMetadata", "PartialObjectMetadataList" -> View.METADATA;
-                default -> null;
-            };
-        }
     }
 }

@@ -70,7 +70,7 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
         return switch (format.view()) {
             case OBJECT -> frame(type, served.json());
             case METADATA -> frame(type, ObjectViews.partialMetadata(served.head()));
-            case TABLE -> frame(type, table(served.revision(), List.of(served.tree())));
+            case TABLE -> frame(type, table(served.revision(), served.tree()));
         };
     }
 
@@ -87,9 +87,10 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
         return frame;
     }
 
-    private ObjectNode table(long revision, List<ObjectNode> objects) {
+    private ObjectNode table(long revision, ObjectNode object) {
         ObjectNode metadata = Json.object().put("resourceVersion", Long.toString(revision));
-        ObjectNode table = ObjectViews.table(kind, metadata, objects, format.include(), clock);
+        ObjectNode table =
+                ObjectViews.table(kind, metadata, List.of(object), format.include(), clock);
         return columns ? table : table.putNull("columnDefinitions");
     }
 
@@ -108,9 +109,7 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
 
     @Override
     public byte[] bookmark(long revision, boolean initialEventsEnd) {
-        if (format.view() == View.TABLE) {
-            return frame("BOOKMARK", Json.bytes(table(revision, List.of())));
-        }
+
         ObjectNode object = Json.object();
         object.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
         ObjectNode metadata = object.putObject("metadata");
@@ -123,9 +122,13 @@ public final class ResourceWatchEncoder implements WatchEventEncoder {
             return ProtobufEncoder.encodeWatchEvent(
                     "BOOKMARK", protobuf.encodeObject(Json.bytes(object)));
         }
-        boolean partial = format.view() == View.METADATA;
-        return frame(
-                "BOOKMARK", Json.bytes(partial ? ObjectViews.partialMetadata(object) : object));
+        ObjectNode shown =
+                switch (format.view()) {
+                    case OBJECT -> object;
+                    case METADATA -> ObjectViews.partialMetadata(object);
+                    case TABLE -> table(revision, object);
+                };
+        return frame("BOOKMARK", Json.bytes(shown));
     }
 
     @Override

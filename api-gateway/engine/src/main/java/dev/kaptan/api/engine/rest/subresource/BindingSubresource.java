@@ -17,6 +17,7 @@ import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.builtin.pod.BindingStrategy;
 import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
@@ -35,7 +36,7 @@ public final class BindingSubresource {
     private final SubresourceCreateAdmission admission;
     private final WritePipeline pipeline;
     private final Clock clock;
-    private final boolean copiesLabels;
+    private final KubernetesRelease release;
 
     public BindingSubresource(
             ServedResources resources,
@@ -47,7 +48,7 @@ public final class BindingSubresource {
         this.admission = new SubresourceCreateAdmission(admission);
         this.pipeline = pipeline;
         this.clock = clock;
-        this.copiesLabels = resources.kinds().release().isAtLeast(KubernetesRelease.V1_35);
+        this.release = resources.kinds().release();
     }
 
     public ApiResponse serve(ApiRequest request) {
@@ -88,8 +89,11 @@ public final class BindingSubresource {
                 .put("resourceVersion", Json.text(binding, "metadata", "resourceVersion"));
         Json.ensureObject(bound, "spec").put("nodeName", Json.text(binding, "target", "name"));
         copy("annotations", binding, bound);
-        if (copiesLabels) {
+        if (release.enables(FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION)) {
             copy("labels", binding, bound);
+        }
+        if (release.enables(FeatureGate.CLEARING_NOMINATED_NODE_NAME_AFTER_BINDING)) {
+            Json.ensureObject(bound, "status").remove("nominatedNodeName");
         }
         markScheduled(bound);
         return bound;

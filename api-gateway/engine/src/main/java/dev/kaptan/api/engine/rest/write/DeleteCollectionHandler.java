@@ -8,6 +8,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.rest.read.ListOptions;
 import dev.kaptan.api.engine.storage.cache.CacheSnapshot;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 
 import tools.jackson.databind.node.ObjectNode;
@@ -20,15 +21,18 @@ public final class DeleteCollectionHandler {
 
     private final ObjectDeleter deletion;
     private final ResponseEncoder encoder;
+    private final KubernetesRelease release;
 
-    public DeleteCollectionHandler(ObjectDeleter deletion, ResponseEncoder encoder) {
+    public DeleteCollectionHandler(
+            ObjectDeleter deletion, ResponseEncoder encoder, KubernetesRelease release) {
+        this.release = release;
         this.deletion = deletion;
         this.encoder = encoder;
     }
 
     public ApiResponse serve(ServedResource resource, ApiRequest request) {
         OutputFormat format = OutputFormat.negotiate(resource.kind(), request);
-        DeletionOptions options = DeletionOptions.of(request);
+        DeletionOptions options = DeletionOptions.of(request, release);
         ListOptions listed = ListOptions.forList(resource, request.info(), request.query());
         WriteTarget target = WriteTarget.of(resource, request);
         CacheSnapshot state = resource.cache().consistent();

@@ -10,8 +10,11 @@ import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy.PropagationPolicy;
 import dev.kaptan.api.model.protobuf.ProtobufDecoder;
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ import java.util.Map;
  * @param propagation null if unset
  * @param uid the UID precondition; empty for none
  * @param resourceVersion the resourceVersion precondition; empty for none
+ * @param unsafe {@code ignoreStoreReadErrorWithClusterBreakingPotential}
  */
 public record DeletionOptions(
         @Nullable Long gracePeriodSeconds,
@@ -37,29 +41,39 @@ public record DeletionOptions(
         @Nullable Boolean orphanDependents,
         String uid,
         String resourceVersion,
-        boolean dryRun) {
+        boolean dryRun,
+        boolean unsafe) {
+
+    private static final String UNSAFE = "ignoreStoreReadErrorWithClusterBreakingPotential";
 
     private static final String DEFINITION = "io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions";
 
     /** Options with all fields unset. */
-    public static final DeletionOptions NONE = new DeletionOptions(null, null, null, "", "", false);
+    public static final DeletionOptions NONE =
+            new DeletionOptions(null, null, null, "", "", false, false);
 
     /**
      * Parses and validates the options of a delete request.
      *
      * @throws ApiException BadRequest or Invalid, with upstream's messages
      */
-    public static DeletionOptions of(ApiRequest request) {
+    public static DeletionOptions of(ApiRequest request, KubernetesRelease release) {
         byte[] body = request.body().read();
         JsonNode tree = body.length == 0 ? fromQuery(request.query()) : parse(request, body);
-        DeletionOptions options = of(tree, request.query());
+        boolean unsafe =
+                release.enables(FeatureGate.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION)
+                        && tree.path(UNSAFE).asBoolean(false);
+        DeletionOptions options = of(tree, request.query(), unsafe);
         options.validate();
+        if (unsafe) {
+            options.validateUnsafe(request.info().name().isEmpty());
+        }
         return options;
     }
 
     /** Parses options that are embedded in another request body. */
     public static DeletionOptions of(JsonNode tree, boolean dryRun) {
-        DeletionOptions options = of(tree, QueryParameters.NONE);
+        DeletionOptions options = of(tree, QueryParameters.NONE, false);
         options.validate();
         return dryRun ? options.asDryRun() : options;
     }
@@ -97,7 +111,8 @@ public record DeletionOptions(
                         orphanDependents,
                         uid,
                         Long.toString(change.revision()),
-                        dryRun);
+                        dryRun,
+                        unsafe);
     }
 
     /** Returns the kind's warnings about its default propagation policy, if that applies. */
@@ -131,12 +146,21 @@ public record DeletionOptions(
         if (dryRun) {
             json.putArray("dryRun").add("All");
         }
+        if (unsafe) {
+            json.put(UNSAFE, true);
+        }
         return json;
     }
 
     private DeletionOptions asDryRun() {
         return new DeletionOptions(
-                gracePeriodSeconds, propagation, orphanDependents, uid, resourceVersion, true);
+                gracePeriodSeconds,
+                propagation,
+                orphanDependents,
+                uid,
+                resourceVersion,
+                true,
+                unsafe);
     }
 
     private static JsonNode parse(ApiRequest request, byte[] body) {
@@ -160,13 +184,14 @@ public record DeletionOptions(
         if (query.has("orphanDependents")) {
             options.put("orphanDependents", query.flag("orphanDependents"));
         }
+        options.put(UNSAFE, query.flag(UNSAFE));
         options.putObject("preconditions")
                 .put("uid", query.first("uid"))
                 .put("resourceVersion", query.first("resourceVersion"));
         return options;
     }
 
-    private static DeletionOptions of(JsonNode tree, QueryParameters query) {
+    private static DeletionOptions of(JsonNode tree, QueryParameters query, boolean unsafe) {
         var dryRun = new ArrayList<>(query.all("dryRun"));
         tree.path("dryRun").forEach(value -> dryRun.add(value.asString("")));
         String orphan = tree.path("orphanDependents").asString("");
@@ -178,7 +203,8 @@ public record DeletionOptions(
                 orphan.isEmpty() ? null : orphan.equals("true"),
                 Json.text(tree, "preconditions", "uid"),
                 Json.text(tree, "preconditions", "resourceVersion"),
-                WriteTarget.dryRun(dryRun));
+                WriteTarget.dryRun(dryRun),
+                unsafe);
     }
 
     private static @Nullable Long seconds(JsonNode value) {
@@ -213,6 +239,23 @@ public record DeletionOptions(
                     "propagationPolicy",
                     "Invalid value: \"%s\": orphanDependents and deletionPropagation cannot be both set"
                             .formatted(propagation));
+        }
+    }
+
+    private void validateUnsafe(boolean ofCollection) {
+        Field option = Field.of(toJson()).get(UNSAFE);
+        option.invalidIf(propagation != null, "cannot be set together with .propagationPolicy");
+        option.invalidIf(orphanDependents != null, "cannot be set together with .orphanDependents");
+        option.invalidIf(
+                gracePeriodSeconds != null, "cannot be set together with .gracePeriodSeconds");
+        option.invalidIf(
+                !uid.isEmpty() || !resourceVersion.isEmpty(),
+                "cannot be set together with .preconditions");
+        option.invalidIf(
+                ofCollection && !option.hasErrors(),
+                "is not allowed with DELETECOLLECTION, try again after removing the option");
+        if (option.hasErrors()) {
+            throw ApiException.invalid("meta.k8s.io", "DeleteOptions", "", option.causes());
         }
     }
 

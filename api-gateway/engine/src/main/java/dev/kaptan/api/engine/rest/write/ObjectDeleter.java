@@ -85,13 +85,18 @@ public final class ObjectDeleter {
             // What a Namespace or a CRD contains would stay behind.
             long revision =
                     unreadable.reason() == StoreException.Reason.REJECTED
-                                    && target.resource().kind().namespaced()
+                                    && (target.resource().kind().namespaced() || options.unsafe())
                             ? target.resource().undecryptableRevision(target.key())
                             : 0;
             if (revision == 0) {
                 throw unreadable;
             }
             return deleteUndecryptable(target, options, view, revision);
+        }
+        if (options.unsafe() && old != null) {
+            throw target.conflict(
+                    "StorageError: invalid object, Code: 4, Key: %s, ResourceVersion: 0, AdditionalErrorMsg: unsafe deletion is not allowed because the object is decodable from storage"
+                            .formatted(target.key()));
         }
         for (int attempt = 0; attempt < ATTEMPTS && old != null; attempt++) {
             options.requirePreconditions(target, old);
@@ -124,7 +129,10 @@ public final class ObjectDeleter {
         Kind kind = target.resource().kind();
         ObjectNode known =
                 Json.object().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
-        known.putObject("metadata").put("name", target.name()).put("namespace", target.namespace());
+        known.putObject("metadata").put("name", target.name());
+        if (kind.namespaced()) {
+            MetadataFields.of(known).put("namespace", target.namespace());
+        }
         options.requirePreconditions(target, new StoredObject(known, revision));
         try (var effects = new WriteSideEffects()) {
             var request = target.deletion(known, options, effects);

@@ -12,13 +12,14 @@ import java.util.List;
  * The query options of a write request, as admission webhooks and policies see them.
  *
  * @param fields the options that the client set, by upstream's field names; never modified
+ * @param verb the verb with which the request was authorized
  */
-record WriteOptions(ObjectNode fields) {
+record WriteOptions(ObjectNode fields, String verb) {
 
     private static final String VERSION = "meta.k8s.io/v1";
 
     /** No options, for writes that the API server makes itself. */
-    static final WriteOptions NONE = new WriteOptions(Json.object());
+    static final WriteOptions NONE = new WriteOptions(Json.object(), "update");
 
     static WriteOptions of(ApiRequest request) {
         var query = request.query();
@@ -32,7 +33,7 @@ record WriteOptions(ObjectNode fields) {
                 fields.put(name, query.first(name));
             }
         }
-        return new WriteOptions(fields);
+        return new WriteOptions(fields, request.info().verb());
     }
 
     /**

@@ -146,6 +146,7 @@ public record WriteTarget(
                 object,
                 old,
                 user,
+                options.verb(),
                 isDryRun,
                 optionsJson,
                 effects,

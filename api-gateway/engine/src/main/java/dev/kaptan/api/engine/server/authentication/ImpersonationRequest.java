@@ -1,10 +1,9 @@
 package dev.kaptan.api.engine.server.authentication;
 
-import dev.kaptan.api.engine.authorization.ImpersonationPermissions;
+import dev.kaptan.api.engine.authorization.ServiceAccountName;
 import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authentication.User;
-import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,48 +14,47 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The impersonation requested by the {@code Impersonate-} headers. Parsing has no side effects.
  *
  * @param user the user to impersonate
- * @param requiredPermissions the {@code impersonate} permissions that the caller needs
+ * @param groups the explicitly requested groups
  */
-public record ImpersonationRequest(User user, List<RequestInfo> requiredPermissions) {
+record ImpersonationRequest(User user, List<String> groups) {
 
     private static final String USER = "Impersonate-User";
     private static final String GROUP = "Impersonate-Group";
     private static final String UID = "Impersonate-Uid";
     private static final String EXTRA = "impersonate-extra-";
-    private static final String SERVICE_ACCOUNT = "system:serviceaccount:";
 
     /**
      * Parses the impersonation headers, or returns null if there are none.
      *
-     * @throws ApiException if groups or other attributes are given without a user
+     * @param withoutUser creates the error for groups or other attributes without a user
      */
-    public static @Nullable ImpersonationRequest of(Exchange exchange) {
+    static @Nullable ImpersonationRequest of(
+            Exchange exchange, Supplier<ApiException> withoutUser) {
         var name = exchange.header(USER);
         var groups = exchange.headers(GROUP);
         var uid = exchange.header(UID);
         var extra = extra(exchange);
         if (name == null || name.isEmpty()) {
             if (!groups.isEmpty() || uid != null || !extra.isEmpty()) {
-                throw ApiException.internalError(
-                        new IllegalArgumentException(
-                                "requested groups, uid or extra without impersonating a user"));
+                throw withoutUser.get();
             }
             return null;
         }
         var user = new User(name, uid == null ? "" : uid, withImpliedGroups(name, groups), extra);
-        return new ImpersonationRequest(user, ImpersonationPermissions.of(user, groups));
+        return new ImpersonationRequest(user, groups);
     }
 
     private static List<String> withImpliedGroups(String name, List<String> given) {
         var groups = new ArrayList<>(given);
-        var parts = name.split(":", -1);
-        if (given.isEmpty() && name.startsWith(SERVICE_ACCOUNT) && parts.length == 4) {
-            groups.addAll(User.serviceAccount(parts[2], parts[3]).groups());
+        var account = given.isEmpty() ? ServiceAccountName.parse(name) : null;
+        if (account != null) {
+            groups.addAll(User.serviceAccount(account.namespace(), account.name()).groups());
         }
         if (name.equals(User.ANONYMOUS)) {
             if (!groups.contains(User.UNAUTHENTICATED_GROUP)) {

@@ -17,7 +17,10 @@ public interface AuditRecorder {
         return null;
     }
 
-    default void recordImpersonation(User user) {}
+    /**
+     * @param constraint the verb that allowed a constrained impersonation, or null
+     */
+    default void recordImpersonation(User user, @Nullable String constraint) {}
 
     /** Records the raw request body, before it is decoded. */
     default void recordRequestBody(byte[] body, String contentType) {}

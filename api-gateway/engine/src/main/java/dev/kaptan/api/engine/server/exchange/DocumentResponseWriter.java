@@ -92,12 +92,15 @@ public final class DocumentResponseWriter {
     }
 
     private static boolean shouldCompress(Document document, Exchange exchange) {
-        var accepted = exchange.header("Accept-Encoding");
         return document.content().length() > COMPRESSED_FROM_BYTES
                 && document.code() == HttpURLConnection.HTTP_OK
                 && exchange.method().equals("GET")
-                && accepted != null
-                && accepted.contains("gzip");
+                && acceptsGzip(exchange);
+    }
+
+    static boolean acceptsGzip(Exchange exchange) {
+        var accepted = exchange.header("Accept-Encoding");
+        return accepted != null && accepted.contains("gzip");
     }
 
     /**

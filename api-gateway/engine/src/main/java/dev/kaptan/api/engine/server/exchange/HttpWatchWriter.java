@@ -17,11 +17,25 @@ final class HttpWatchWriter {
 
     private HttpWatchWriter() {}
 
-    static void write(Watch watch, Exchange exchange) throws IOException, InterruptedException {
+    static void write(Watch watch, Exchange exchange, boolean gzip)
+            throws IOException, InterruptedException {
         exchange.setStatus(HttpURLConnection.HTTP_OK);
         exchange.setContentType(watch.contentType());
         exchange.onWatch(watch.frames());
-        var out = exchange.out();
+        if (!gzip) {
+            copy(watch, exchange.out());
+            return;
+        }
+        exchange.setHeader("Content-Encoding", "gzip");
+        exchange.addHeader("Vary", "Accept-Encoding");
+        try (var out = new WatchGzipStream(exchange.out())) {
+            copy(watch, out);
+            out.finish();
+        }
+    }
+
+    private static void copy(Watch watch, OutputStream out)
+            throws IOException, InterruptedException {
         watch.frames()
                 .copyTo(watch.text() ? new LineDelimitedSink(out) : new LengthPrefixedSink(out));
     }

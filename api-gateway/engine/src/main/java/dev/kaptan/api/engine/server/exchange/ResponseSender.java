@@ -17,11 +17,14 @@ public final class ResponseSender {
 
     private final LongRunningTracker longRunning;
     private final FairShareLimiter memory;
+    private final boolean compressesWatchLists;
 
     /**
      * @param memory the budget in bytes for all responses until they are written
      */
-    public ResponseSender(LongRunningTracker longRunning, FairShareLimiter memory) {
+    public ResponseSender(
+            LongRunningTracker longRunning, FairShareLimiter memory, boolean compressesWatchLists) {
+        this.compressesWatchLists = compressesWatchLists;
         this.longRunning = longRunning;
         this.memory = memory;
     }
@@ -59,7 +62,7 @@ public final class ResponseSender {
         }
         var running = longRunning.begin(exchange.context().info());
         try (var disconnect = exchange.onDisconnect(Thread.currentThread()::interrupt)) {
-            HttpWatchWriter.write(watch, exchange);
+            HttpWatchWriter.write(watch, exchange, shouldCompress(exchange));
         } catch (InterruptedException e) {
             throw new InterruptedIOException("the client disconnected or the server is stopping");
         } finally {
@@ -68,6 +71,15 @@ public final class ResponseSender {
             // connection.
             Thread.interrupted();
         }
+    }
+
+    /** As upstream, only a watch that replaces a list is compressed. */
+    private boolean shouldCompress(Exchange exchange) {
+        var query = exchange.context().query();
+        return compressesWatchLists
+                && query.flag("sendInitialEvents")
+                && query.flag("allowWatchBookmarks")
+                && DocumentResponseWriter.acceptsGzip(exchange);
     }
 
     private void sendOverWebSocket(ApiResponse.Watch watch, Exchange exchange) {

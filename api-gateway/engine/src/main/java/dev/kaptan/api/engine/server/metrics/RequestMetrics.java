@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.server.metrics;
 
+import dev.kaptan.api.engine.endpoints.request.ApiResponse;
 import dev.kaptan.api.engine.server.exchange.LongRunningTracker;
 import dev.kaptan.api.engine.server.exchange.RequestContext;
 import dev.kaptan.plugin.authorization.RequestInfo;
@@ -8,8 +9,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,9 @@ public final class RequestMetrics implements LongRunningTracker {
     /** Series beyond this limit are merged into one, because labels come from client paths. */
     private static final int MAX_SERIES = 4000;
 
-    private static final Duration[] BUCKETS = {
+    static final String DURATION_HELP = "Request latency, excluding watches and streams";
+
+    static final Duration[] BUCKETS = {
         Duration.ofMillis(5), Duration.ofMillis(25), Duration.ofMillis(100),
         Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(5),
         Duration.ofSeconds(15), Duration.ofSeconds(60)
@@ -50,6 +55,9 @@ public final class RequestMetrics implements LongRunningTracker {
                     .toArray();
 
     private final DeferredMeters meters;
+    private final @Nullable NativeHistograms histograms;
+    private final Map<RequestLabels, DistributionDataPoint> nativeDurations =
+            new ConcurrentHashMap<>();
     private volatile @Nullable DistributionSummary certificateLifetime;
     private final Map<RequestLabels, Timer> durations = new ConcurrentHashMap<>();
     private final Map<RequestLabels, Timer> sliDurations = new ConcurrentHashMap<>();
@@ -106,7 +114,11 @@ public final class RequestMetrics implements LongRunningTracker {
         }
     }
 
-    public RequestMetrics(DeferredMeters meters) {
+    /**
+     * @param histograms null to serve only the text formats
+     */
+    public RequestMetrics(DeferredMeters meters, @Nullable NativeHistograms histograms) {
+        this.histograms = histograms;
         this.meters = meters;
         meters.update(registry -> {
             // Registers the counter at zero, so that rates include the first termination.
@@ -119,6 +131,17 @@ public final class RequestMetrics implements LongRunningTracker {
                             .serviceLevelObjectives(CERTIFICATE_BUCKETS)
                             .register(registry);
         });
+    }
+
+    static String[] labelNames() {
+        return RequestLabels.OTHER.tags().stream().map(Tag::getKey).toArray(String[]::new);
+    }
+
+    /** Returns all metrics in a format that the client accepts. */
+    public ApiResponse.Document scrape(String accept) {
+        return histograms != null && NativeHistograms.isAccepted(accept)
+                ? histograms.scrape()
+                : meters.scrape(accept);
     }
 
     public DeferredMeters meters() {
@@ -144,6 +167,12 @@ public final class RequestMetrics implements LongRunningTracker {
             durations
                     .computeIfAbsent(labels, key -> timer(registry, key))
                     .record(nanos, TimeUnit.NANOSECONDS);
+            var natives = histograms;
+            if (natives != null) {
+                nativeDurations
+                        .computeIfAbsent(labels, key -> natives.durationsOf(key.tags()))
+                        .observe(nanos / 1e9);
+            }
             long own = Math.max(0, nanos - context.waitNanos().sum());
             sliDurations
                     .computeIfAbsent(labels, key -> sliTimer(registry, key))
@@ -187,7 +216,7 @@ public final class RequestMetrics implements LongRunningTracker {
 
     private static Timer timer(MeterRegistry registry, RequestLabels requestLabels) {
         return Timer.builder("apiserver.request.duration")
-                .description("Request latency, excluding watches and streams")
+                .description(DURATION_HELP)
                 .tags(requestLabels.tags())
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.Flow.Subscription;
 import java.util.stream.Stream;
 
-/** A GET request with given headers. It records what the response sends. */
+/** A request with given headers. It records what the response sends. */
 public final class FakeExchange extends Exchange {
 
     public final List<String> sent = new ArrayList<>();
@@ -21,7 +21,11 @@ public final class FakeExchange extends Exchange {
     private final Map<String, String> headers;
 
     public FakeExchange(String address, Map<String, String> headers) {
-        super("GET", "/api", null);
+        this("GET", "/api", address, headers);
+    }
+
+    public FakeExchange(String method, String path, String address, Map<String, String> headers) {
+        super(method, path, null);
         this.address = address;
         this.headers = headers;
     }

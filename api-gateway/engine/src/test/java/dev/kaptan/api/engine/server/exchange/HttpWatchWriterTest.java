@@ -24,7 +24,8 @@ class HttpWatchWriterTest {
                             assertThat(exchange.sent).isEmpty();
                             sink.flush();
                         }),
-                exchange);
+                exchange,
+                false);
 
         assertThat(exchange.sent).containsExactly("");
     }
@@ -42,7 +43,8 @@ class HttpWatchWriterTest {
                             }
                             sink.flush();
                         }),
-                exchange);
+                exchange,
+                false);
 
         assertThat(String.join("", exchange.sent).lines()).containsExactlyElementsOf(events);
     }
