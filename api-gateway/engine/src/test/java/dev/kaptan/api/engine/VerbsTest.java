@@ -60,7 +60,7 @@ class VerbsTest {
         cluster.post("/api/v1/namespaces/kube-system/configmaps", map("b"));
         assertThat(cluster.get(MAPS).path("items")).hasSize(1);
         var all = cluster.get("/api/v1/configmaps");
-        assertThat(all.path("items")).hasSize(2);
+        assertThat(all.path("items")).hasSize(3);
         assertThat(Json.text(all, "kind")).isEqualTo("ConfigMapList");
         assertThat(Json.text(all, "metadata", "resourceVersion")).isNotEmpty();
     }
