@@ -1,6 +1,8 @@
 package dev.kaptan.controller.certificates;
 
 import dev.kaptan.client.meta.ApiTimestamps;
+import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.ParsedCertificate;
 import dev.kaptan.service.certificate.CertificateRequest;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
@@ -8,10 +10,7 @@ import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -107,12 +106,13 @@ record CsrState(CertificateSigningRequest request) {
      */
     private @Nullable Instant expiry() {
         try {
-            var pem = new ByteArrayInputStream(Base64.getMimeDecoder().decode(certificate()));
-            return CertificateFactory.getInstance("X.509").generateCertificate(pem)
-                            instanceof X509Certificate certificate
-                    ? certificate.getNotAfter().toInstant()
-                    : null;
-        } catch (CertificateException | IllegalArgumentException unreadable) {
+            var pem =
+                    new String(
+                            Base64.getMimeDecoder().decode(certificate()),
+                            StandardCharsets.US_ASCII);
+            PemBlock leaf = PemBlock.first(pem, PemBlock.CERTIFICATE);
+            return leaf == null ? null : ParsedCertificate.parse(leaf.content()).notAfter();
+        } catch (IllegalArgumentException unreadable) {
             return null;
         }
     }

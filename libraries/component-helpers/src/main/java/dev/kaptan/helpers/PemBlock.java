@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One block of a PEM file (RFC 7468).
@@ -59,6 +60,14 @@ public record PemBlock(String type, String base64, boolean hasHeaders) {
                 .orElse(null);
     }
 
+    /** Returns the certificates of a bundle for TLS. Like Go, skips those that it cannot parse. */
+    public static List<X509Certificate> certificates(String bundle) {
+        return parseAll(bundle).stream()
+                .filter(block -> block.type.equals(CERTIFICATE))
+                .flatMap(block -> Stream.ofNullable(block.certificate()))
+                .toList();
+    }
+
     private static @Nullable PemBlock parse(String first, List<String> body, String last) {
         String type = first.substring(BEGIN.length(), first.length() - DASHES.length());
         if (!last.equals(END + type + DASHES)) {
@@ -79,7 +88,7 @@ public record PemBlock(String type, String base64, boolean hasHeaders) {
         return Base64.getDecoder().decode(base64);
     }
 
-    /** Returns the content as a certificate, or null if it is none. */
+    /** Returns the content as a certificate for TLS, or null if the JDK cannot parse it. */
     public @Nullable X509Certificate certificate() {
         try {
             return (X509Certificate)

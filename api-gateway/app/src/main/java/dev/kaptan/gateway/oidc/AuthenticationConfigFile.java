@@ -102,9 +102,7 @@ record AuthenticationConfigFile(List<OidcIssuer> issuers, @Nullable AnonymousAcc
                 at + "audienceMatchPolicy: must be MatchAny for multiple audiences");
         var authorities = Json.text(issuer, "certificateAuthority");
         require(
-                authorities.isBlank()
-                        || PemBlock.parseAll(authorities).stream()
-                                .anyMatch(block -> block.certificate() != null),
+                authorities.isBlank() || !PemBlock.certificates(authorities).isEmpty(),
                 at + "certificateAuthority: must be certificates in PEM format");
         return new OidcIssuer(
                 url,

@@ -1,24 +1,24 @@
 package dev.kaptan.service.certificate;
 
+import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.AlternativeNames;
+import dev.kaptan.helpers.x509.ParsedRequest;
+
+import org.bouncycastle.asn1.ASN1IA5String;
 import org.bouncycastle.asn1.ASN1PrintableString;
 import org.bouncycastle.asn1.ASN1UTF8String;
+import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCSException;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.bouncycastle.util.io.pem.PemReader;
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -32,16 +32,16 @@ import javax.security.auth.x500.X500Principal;
 public final class CertificateRequest {
 
     private static final String PEM_TYPE = "CERTIFICATE REQUEST";
-    private static final String WRONG_BLOCK = "PEM block type must be " + PEM_TYPE;
 
     private final PKCS10CertificationRequest request;
     private final CertificateSubject identity;
-    private final GeneralName[] names;
+    private final AlternativeNames names;
 
-    private CertificateRequest(PKCS10CertificationRequest request) throws IOException {
+    private CertificateRequest(PKCS10CertificationRequest request, AlternativeNames names)
+            throws IOException {
         this.request = request;
         this.identity = CertificateSubject.of(new X500Principal(request.getSubject().getEncoded()));
-        this.names = alternativeNames(request);
+        this.names = names;
     }
 
     /**
@@ -51,27 +51,30 @@ public final class CertificateRequest {
      *     invalid
      */
     public static CertificateRequest parse(byte[] pem) {
-        PemObject block = firstBlock(pem);
-        if (block == null || !block.getType().equals(PEM_TYPE)) {
-            throw new MalformedCsrException(WRONG_BLOCK);
+        List<PemBlock> blocks = PemBlock.parseAll(new String(pem, StandardCharsets.US_ASCII));
+        if (blocks.isEmpty() || !blocks.getFirst().type().equals(PEM_TYPE)) {
+            throw new MalformedCsrException("PEM block type must be " + PEM_TYPE);
         }
+        return of(blocks.getFirst().content());
+    }
+
+    /** Like {@link #parse}, for a request in DER. */
+    public static CertificateRequest of(byte[] der) {
         try {
-            var request = new PKCS10CertificationRequest(block.getContent());
+            var parsed = ParsedRequest.parse(der);
+            if (!parsed.verifiable()) {
+                throw new MalformedCsrException(
+                        "the signature's algorithm or key size is not supported");
+            }
+            var request = new PKCS10CertificationRequest(der);
             verifySignature(request);
             requireStandardStringTypes(request.getSubject());
-            return new CertificateRequest(request);
+            return new CertificateRequest(request, parsed.names());
+        } catch (MalformedCsrException invalid) {
+            throw invalid;
         } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
             throw new MalformedCsrException(
                     "the block holds no PKCS #10 request: " + malformed.getMessage());
-        }
-    }
-
-    private static @Nullable PemObject firstBlock(byte[] pem) {
-        var text = new String(pem, StandardCharsets.US_ASCII);
-        try (var reader = new PemReader(new StringReader(text))) {
-            return reader.readPemObject();
-        } catch (IOException | RuntimeException malformed) {
-            throw new MalformedCsrException(WRONG_BLOCK, malformed);
         }
     }
 
@@ -104,22 +107,13 @@ public final class CertificateRequest {
                         .map(AttributeTypeAndValue::getValue)
                         .allMatch(value ->
                                 value instanceof ASN1UTF8String
-                                        || value instanceof ASN1PrintableString);
+                                        || value instanceof ASN1PrintableString
+                                        || value instanceof ASN1IA5String);
         if (!readable) {
             throw new MalformedCsrException(
-                    "names in the subject must be of the type UTF8String or PrintableString");
+                    "names in the subject must be of the type IA5String, UTF8String or"
+                            + " PrintableString");
         }
-    }
-
-    private static GeneralName[] alternativeNames(PKCS10CertificationRequest request) {
-        Extensions extensions = request.getRequestedExtensions();
-        var names =
-                extensions == null
-                        ? null
-                        : GeneralNames.fromExtensions(
-                                extensions,
-                                org.bouncycastle.asn1.x509.Extension.subjectAlternativeName);
-        return names == null ? new GeneralName[0] : names.getNames();
     }
 
     /** Returns the subject exactly as it appears in the request. */
@@ -143,6 +137,14 @@ public final class CertificateRequest {
      * @param tag the type, such as {@link GeneralName#dNSName}
      */
     public List<GeneralName> names(int tag) {
-        return Arrays.stream(names).filter(name -> name.getTagNo() == tag).toList();
+        return names.of(tag).stream()
+                .map(name ->
+                        tag == GeneralName.iPAddress
+                                ? new GeneralName(
+                                        tag,
+                                        new DEROctetString(
+                                                name.getBytes(StandardCharsets.ISO_8859_1)))
+                                : new GeneralName(tag, name))
+                .toList();
     }
 }

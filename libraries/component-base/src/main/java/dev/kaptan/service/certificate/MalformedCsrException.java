@@ -8,8 +8,4 @@ public final class MalformedCsrException extends IllegalArgumentException {
     MalformedCsrException(String message) {
         super(message);
     }
-
-    MalformedCsrException(String message, Throwable cause) {
-        super(message, cause);
-    }
 }

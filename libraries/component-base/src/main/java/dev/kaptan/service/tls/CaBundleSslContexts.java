@@ -1,12 +1,9 @@
 package dev.kaptan.service.tls;
 
+import dev.kaptan.helpers.PemBlock;
 import dev.kaptan.helpers.UserException;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Collection;
 
 import javax.net.ssl.SSLContext;
@@ -29,15 +26,10 @@ public final class CaBundleSslContexts {
     }
 
     private static Collection<? extends Certificate> parse(String pem) {
-        try {
-            var text = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
-            var found = CertificateFactory.getInstance("X.509").generateCertificates(text);
-            if (found.isEmpty()) {
-                throw new UserException("the text has no certificate");
-            }
-            return found;
-        } catch (GeneralSecurityException e) {
-            throw new UserException("the certificates cannot be read: " + e.getMessage(), e);
+        var found = PemBlock.certificates(pem);
+        if (found.isEmpty()) {
+            throw new UserException("the text has no certificate that can be read");
         }
+        return found;
     }
 }

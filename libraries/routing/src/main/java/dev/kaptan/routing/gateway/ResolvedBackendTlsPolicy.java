@@ -16,7 +16,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * A BackendTLSPolicy and its validation results.
@@ -92,9 +91,7 @@ public record ResolvedBackendTlsPolicy(
                 configMap == null || configMap.getData() == null
                         ? ""
                         : configMap.getData().getOrDefault("ca.crt", "");
-        return PemBlock.parseAll(text).stream()
-                .flatMap(block -> Stream.ofNullable(block.certificate()))
-                .toList();
+        return PemBlock.certificates(text);
     }
 
     private static @Nullable GatewayProblem invalid(BackendTLSPolicySpec spec) {

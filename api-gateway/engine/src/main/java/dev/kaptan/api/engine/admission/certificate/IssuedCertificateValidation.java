@@ -3,11 +3,13 @@ package dev.kaptan.api.engine.admission.certificate;
 import dev.kaptan.api.model.builtin.cluster.PodCertificateRequestStrategy;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.AlternativeNames;
+import dev.kaptan.helpers.x509.MalformedX509Exception;
+import dev.kaptan.helpers.x509.ParsedCertificate;
+import dev.kaptan.helpers.x509.SubjectKey;
 
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.jspecify.annotations.Nullable;
 
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,17 +25,17 @@ record IssuedCertificateValidation(Field request) {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
     private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
 
-    void validate(SubjectPublicKeyInfo requestedKey, Instant now) {
-        X509Certificate leaf = leaf();
+    void validate(SubjectKey requestedKey, Instant now) {
+        ParsedCertificate leaf = leaf();
         if (leaf == null) {
             return;
         }
-        if (!requestedKey.equals(
-                SubjectPublicKeyInfo.getInstance(leaf.getPublicKey().getEncoded()))) {
+        validateNames(leaf.names());
+        if (!requestedKey.equals(leaf.key())) {
             chain().invalid("leaf certificate was not issued to the requested public key");
         }
-        Instant notBefore = leaf.getNotBefore().toInstant();
-        Instant notAfter = leaf.getNotAfter().toInstant();
+        Instant notBefore = leaf.notBefore();
+        Instant notAfter = leaf.notAfter();
         validateLifetime(Duration.between(notBefore, notAfter));
         requireTime(
                 "notBefore",
@@ -60,7 +62,7 @@ record IssuedCertificateValidation(Field request) {
     }
 
     /** Returns the first certificate, or null if the chain is invalid. */
-    private @Nullable X509Certificate leaf() {
+    private @Nullable ParsedCertificate leaf() {
         chain().limitLength(MAX_CHAIN_BYTES);
         if (request.hasErrors()) {
             return null;
@@ -75,13 +77,44 @@ record IssuedCertificateValidation(Field request) {
                 chain().invalid(
                                 "issued certificate chain must consist entirely of CERTIFICATE PEM"
                                         + " blocks");
-            } else if (blocks.get(i).certificate() == null) {
+            } else if (parse(blocks.get(i)) == null) {
                 chain().invalid(
                                 (i == 0 ? "leaf" : "intermediate")
                                         + " certificate does not parse as valid X.509");
             }
         }
-        return request.hasErrors() ? null : blocks.getFirst().certificate();
+        return request.hasErrors() ? null : parse(blocks.getFirst());
+    }
+
+    private static @Nullable ParsedCertificate parse(PemBlock block) {
+        try {
+            return ParsedCertificate.parse(block.content());
+        } catch (MalformedX509Exception malformed) {
+            return null;
+        }
+    }
+
+    private void validateNames(AlternativeNames names) {
+        for (String name : names.of(AlternativeNames.DNS)) {
+            if (name.isEmpty()) {
+                chain().invalid(name, "leaf certificate should not contain empty DNSName");
+            }
+            if (name.contains("..")) {
+                chain().invalid(name, "leaf certificate's DNSName should not contain '..'");
+            }
+            if (name.startsWith(".") || name.endsWith(".")) {
+                chain().invalid(
+                                name,
+                                "leaf certificate's DNSName should not start or end with '.'");
+            }
+        }
+        for (String address : names.of(AlternativeNames.EMAIL)) {
+            if (!address.matches("[^@]+@[^@\\s]+")) {
+                chain().invalid(
+                                address,
+                                "leaf certificate should not contain invalid EmailAddress");
+            }
+        }
     }
 
     private void validateLifetime(Duration lifetime) {

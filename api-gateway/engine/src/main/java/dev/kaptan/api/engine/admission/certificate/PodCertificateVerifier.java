@@ -6,7 +6,9 @@ import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
-import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.MalformedX509Exception;
+import dev.kaptan.helpers.x509.ParsedRequest;
+import dev.kaptan.helpers.x509.SubjectKey;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import dev.kaptan.plugin.authentication.User;
@@ -14,17 +16,11 @@ import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.service.certificate.CertificateRequest;
 import dev.kaptan.service.certificate.MalformedCsrException;
 
-import org.bouncycastle.asn1.pkcs.RSAPublicKey;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Base64;
-import java.util.Set;
 
 /**
  * Verifies the key of a new PodCertificateRequest, and the signer's permission and certificate.
@@ -33,15 +29,6 @@ import java.util.Set;
 public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
 
     private static final int MAX_STUB_BYTES = 10 * 1024;
-
-    /** As text, because Bouncy Castle's constant would make every start verify its signed jar. */
-    private static final String RSA = "1.2.840.113549.1.1.1";
-
-    private static final String ED25519 = "1.3.101.112";
-
-    /** The object identifiers of P-256, P-384 and P-521. */
-    private static final Set<String> CURVES =
-            Set.of("1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35");
 
     private final SignerPermissionChecker permissions;
     private final Clock clock;
@@ -77,9 +64,8 @@ public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
         return Base64.getMimeDecoder().decode(Json.text(request, "spec", "stubPKCS10Request"));
     }
 
-    private static SubjectPublicKeyInfo key(JsonNode request) {
-        String pem = PemBlock.of("CERTIFICATE REQUEST", stub(request)).text();
-        return CertificateRequest.parse(pem.getBytes(StandardCharsets.US_ASCII)).publicKey();
+    private static SubjectKey key(JsonNode request) {
+        return ParsedRequest.parse(stub(request)).key();
     }
 
     private static void validateKey(Field request) {
@@ -91,25 +77,39 @@ public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
             stub.tooLong(MAX_STUB_BYTES);
         } else {
             try {
-                if (!isSupported(key(request.value()))) {
-                    stub.invalidWithoutValue(
-                            "the key must be RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521 or"
-                                    + " ED25519");
+                validateType(stub, key(request.value()));
+                if (!request.hasErrors()) {
+                    CertificateRequest.of(stub(request.value()));
                 }
-            } catch (MalformedCsrException | IOException invalid) {
-                stub.invalidWithoutValue(String.valueOf(invalid.getMessage()));
+            } catch (MalformedX509Exception malformed) {
+                stub.invalidWithoutValue("must be a valid PKCS#10 CSR");
+            } catch (MalformedCsrException unsigned) {
+                stub.invalidWithoutValue("invalid signature");
             }
         }
     }
 
-    private static boolean isSupported(SubjectPublicKeyInfo key) throws IOException {
-        var algorithm = key.getAlgorithm();
-        if (algorithm.getAlgorithm().getId().equals(RSA)) {
-            int bits = RSAPublicKey.getInstance(key.parsePublicKey()).getModulus().bitLength();
-            return bits == 3072 || bits == 4096;
+    private static void validateType(Field stub, SubjectKey key) {
+        switch (key.algorithm()) {
+            case ED25519 -> {}
+            case ECDSA -> {
+                if (key.bits() < 256) {
+                    stub.invalid(
+                            "curve P-" + key.bits(),
+                            "elliptic public keys must use curve P256, P384, or P521");
+                }
+            }
+            case RSA -> {
+                int bits = Math.ceilDiv(key.bits(), Byte.SIZE) * Byte.SIZE;
+                if (bits != 3072 && bits != 4096) {
+                    stub.invalid(
+                            bits + "-bit modulus", "RSA keys must have modulus size 3072 or 4096");
+                }
+            }
+            case DSA, UNKNOWN ->
+                    stub.invalidWithoutValue(
+                            "unknown public key type; supported types are Ed25519, ECDSA, and RSA");
         }
-        return algorithm.getAlgorithm().getId().equals(ED25519)
-                || CURVES.contains(String.valueOf(algorithm.getParameters()));
     }
 
     private void validateResponse(User user, Field request) {

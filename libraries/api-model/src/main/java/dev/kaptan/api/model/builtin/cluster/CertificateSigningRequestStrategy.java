@@ -10,6 +10,8 @@ import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.MalformedX509Exception;
+import dev.kaptan.helpers.x509.ParsedCertificate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -175,8 +177,11 @@ public final class CertificateSigningRequestStrategy extends StatusStrategy {
                         .formatted(block.type());
             } else if (block.hasHeaders()) {
                 return "no PEM block headers are permitted";
-            } else if (block.certificate() == null) {
-                return "x509: malformed certificate";
+            }
+            try {
+                ParsedCertificate.parse(block.content());
+            } catch (MalformedX509Exception malformed) {
+                return String.valueOf(malformed.getMessage());
             }
         }
         return blocks.isEmpty() ? "must contain at least one CERTIFICATE PEM block" : "";

@@ -4,10 +4,11 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.MalformedX509Exception;
+import dev.kaptan.helpers.x509.ParsedCertificate;
 
 import org.jspecify.annotations.Nullable;
 
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,11 +92,13 @@ public final class ClusterTrustBundleStrategy implements KindStrategy {
         if (block.hasHeaders()) {
             return "has PEM block headers";
         }
-        X509Certificate certificate = block.certificate();
-        if (certificate == null) {
+        try {
+            return ParsedCertificate.parse(block.content()).isAuthority()
+                    ? null
+                    : "does not have the CA bit set";
+        } catch (MalformedX509Exception malformed) {
             return "does not parse as X.509";
         }
-        return certificate.getBasicConstraints() < 0 ? "does not have the CA bit set" : null;
     }
 
     private static void reportDuplicates(List<PemBlock> blocks, Field pem) {

@@ -4,7 +4,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.validation.Field;
-import dev.kaptan.helpers.PemBlock;
+import dev.kaptan.helpers.x509.KeyPairCheck;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The strategy for Secrets, based on upstream's registry/core/secret. */
 public final class SecretStrategy implements KindStrategy {
@@ -89,25 +88,19 @@ public final class SecretStrategy implements KindStrategy {
         validateCreate(secret);
     }
 
-    /** Warns of a TLS Secret whose values are not PEM. */
+    /** Warns of a TLS Secret whose values are not a certificate and its key. */
     @Override
     public List<String> warnings(ObjectNode secret, @Nullable ObjectNode old) {
         if (!Json.text(secret, "type").equals("kubernetes.io/tls")) {
             return List.of();
         }
-        return Stream.of("tls.crt", "tls.key")
-                .filter(key ->
-                        PemBlock.parseAll(
-                                        new String(
-                                                Base64.getMimeDecoder()
-                                                        .decode(Json.text(secret, "data", key)),
-                                                StandardCharsets.US_ASCII))
-                                .isEmpty())
-                .limit(1)
-                .map(key ->
-                        "tls: failed to find any PEM data in "
-                                + (key.equals("tls.crt") ? "certificate" : "key")
-                                + " input")
-                .toList();
+        String problem = KeyPairCheck.problem(pem(secret, "tls.crt"), pem(secret, "tls.key"));
+        return problem == null ? List.of() : List.of(problem);
+    }
+
+    private static String pem(ObjectNode secret, String key) {
+        return new String(
+                Base64.getMimeDecoder().decode(Json.text(secret, "data", key)),
+                StandardCharsets.US_ASCII);
     }
 }
