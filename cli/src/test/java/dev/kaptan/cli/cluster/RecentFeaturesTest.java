@@ -10,8 +10,10 @@ import dev.kaptan.runtime.memory.ContainerScript;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.certificates.v1.PodCertificateRequest;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
+import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigration;
 import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigrationBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -255,18 +257,20 @@ class RecentFeaturesTest {
                                         .equals(waiting.getMessage()));
     }
 
-    private static String migrate(String plural) {
-        var migration =
-                client.resource(
-                                new StorageVersionMigrationBuilder()
-                                        .withNewMetadata()
-                                        .withGenerateName("m")
-                                        .endMetadata()
-                                        .withNewSpec()
-                                        .withNewResource("example.com", plural)
-                                        .endSpec()
-                                        .build())
-                        .create();
+    private static StorageVersionMigration migration(String plural) {
+        return client.resource(
+                        new StorageVersionMigrationBuilder()
+                                .withNewMetadata()
+                                .withGenerateName("m")
+                                .endMetadata()
+                                .withNewSpec()
+                                .withNewResource("example.com", plural)
+                                .endSpec()
+                                .build())
+                .create();
+    }
+
+    private static String outcome(StorageVersionMigration migration) {
         var status =
                 await(
                         "the migration's end",
@@ -290,18 +294,44 @@ class RecentFeaturesTest {
                   - {name: v1, served: true, storage: %s, schema: {openAPIV3Schema: {type: object}}}
                   - {name: v2, served: %2$s, storage: %2$s, schema: {openAPIV3Schema: {type: object}}}
                 """;
-        assertThat(migrate("things")).isEqualTo("Failed");
-        client.resource(crd.formatted(true, false)).create();
+        var early = migration("things");
+        await(
+                "the start",
+                () -> client.resource(early).get().getStatus(),
+                each -> !each.getConditions().isEmpty());
+        var definition = client.resource(client.resource(crd.formatted(true, false)).create());
+        assertThat(outcome(early))
+                .as("a migration that was applied before its CRD")
+                .isEqualTo("Succeeded");
         var thing = client.resource("apiVersion: example.com/v1\nkind: Thing\nmetadata: {name: t}");
         String created = await("a thing", () -> version(thing.create()), Objects::nonNull);
         client.resource(crd.formatted(false, true)).update();
         await("the new version", () -> client.raw("/apis/example.com/v2/things"), Objects::nonNull);
 
-        assertThat(migrate("things")).isEqualTo("Succeeded");
+        assertThat(outcome(migration("things"))).isEqualTo("Succeeded");
         String migrated = version(thing.get());
-        assertThat(migrate("things")).isEqualTo("Succeeded");
+        assertThat(outcome(migration("things"))).isEqualTo("Succeeded");
 
         assertThat(migrated).isNotEqualTo(created).isEqualTo(version(thing.get()));
+        assertThat(((CustomResourceDefinition) definition.get()).getStatus().getStoredVersions())
+                .containsExactly("v2");
+    }
+
+    @Test
+    void aMigrationOfAnUnknownResourceFailsAfterAMinute() {
+        var migration = migration("unknowns");
+        var status =
+                await(
+                        "the migration's end",
+                        () -> client.resource(migration).get().getStatus(),
+                        each -> each.getConditions().size() == 2);
+
+        var failure = status.getConditions().getLast();
+        assertThat(failure.getType()).isEqualTo("Failed");
+        assertThat(Instant.parse(failure.getLastTransitionTime()))
+                .isAfterOrEqualTo(
+                        Instant.parse(migration.getMetadata().getCreationTimestamp())
+                                .plusSeconds(60));
     }
 
     private static String version(HasMetadata object) {

@@ -21,6 +21,8 @@ import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigrati
 import io.fabric8.kubernetes.api.model.storagemigration.v1.StorageVersionMigrationStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 
@@ -33,15 +35,22 @@ public final class StorageVersionMigrationController implements ControlLoop {
     private static final String RUNNING = "Running";
     private static final String SUCCEEDED = "Succeeded";
     private static final String FAILED = "Failed";
+    private static final String COMPLETED = "Migration completed";
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+    /** How long a migration waits for its resource, whose CRD may be applied along with it. */
+    private static final Duration DISCOVERY_TIMEOUT = Duration.ofMinutes(1);
 
     private final ManagerContext context;
     private final DynamicClient client;
+    private final CrdMigrationStatus crds;
     private final Store<StorageVersionMigration> migrations;
     private final Controller<ObjectKey> controller;
 
     public StorageVersionMigrationController(ManagerContext shared) {
         context = shared.of("storage-version-migrator-controller");
         client = new DynamicClient(context.client());
+        crds = new CrdMigrationStatus(client, context.clock());
         var informer = context.informers().ofOptional(StorageVersionMigration.class);
         migrations = informer.store();
         controller =
@@ -66,6 +75,9 @@ public final class StorageVersionMigrationController implements ControlLoop {
         if (migration == null || isTrue(migration, SUCCEEDED) || isTrue(migration, FAILED)) {
             return ReconcileResult.done();
         }
+        if (!isTrue(migration, RUNNING)) {
+            return begin(migration);
+        }
         var target = migration.getSpec().getResource();
         String group = Objects.requireNonNullElse(target.getGroup(), "");
         var discovered = new DiscoveryClient(client).resources();
@@ -77,20 +89,32 @@ public final class StorageVersionMigrationController implements ControlLoop {
                         .findFirst()
                         .orElse(null);
         if (resource == null
-                && discovered.failed().stream()
-                        .anyMatch(version -> version.startsWith(group + "/"))) {
-            return ReconcileResult.retry();
+                && (isRecent(migration)
+                        || discovered.failed().stream()
+                                .anyMatch(version -> version.startsWith(group + "/")))) {
+            return ReconcileResult.requeueAfter(RETRY_DELAY);
         }
         if (resource == null) {
             finish(migration, FAILED, "resource does not exist in discovery");
         } else if (!resource.verbs().containsAll(Set.of("list", "patch"))) {
             finish(migration, FAILED, "resource does not support list and patch");
-        } else if (isTrue(migration, RUNNING)) {
-            migrate(migration, resource);
+        } else if (Objects.requireNonNullElse(migration.getStatus().getResourceVersion(), "")
+                .isEmpty()) {
+            write(
+                    migration,
+                    new StorageVersionMigrationStatusBuilder(migration.getStatus())
+                            .withResourceVersion(client.resourceVersion(resource.path(null)))
+                            .build());
         } else {
-            begin(migration, resource);
+            migrate(migration, resource);
         }
         return ReconcileResult.done();
+    }
+
+    private boolean isRecent(StorageVersionMigration migration) {
+        return Instant.parse(migration.getMetadata().getCreationTimestamp())
+                .plus(DISCOVERY_TIMEOUT)
+                .isAfter(context.clock().instant());
     }
 
     private static boolean isTrue(StorageVersionMigration migration, String type) {
@@ -100,15 +124,26 @@ public final class StorageVersionMigrationController implements ControlLoop {
                                 type.equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    private void begin(StorageVersionMigration migration, ApiResource resource)
-            throws InterruptedException {
-        var status = new StorageVersionMigrationStatusBuilder(migration.getStatus());
-        if (!status.hasResourceVersion()) {
-            status.withResourceVersion(client.resourceVersion(resource.path(null)));
+    /** The migrations of one resource take turns, because they share the condition of its CRD. */
+    private ReconcileResult begin(StorageVersionMigration migration) throws InterruptedException {
+        var target = migration.getSpec().getResource();
+        if (migrations.list().stream()
+                .anyMatch(other ->
+                        other.getSpec().getResource().equals(target) && isTrue(other, RUNNING))) {
+            return ReconcileResult.requeueAfter(RETRY_DELAY);
         }
+        crds.begin(migration);
         write(
                 migration,
-                status.withConditions(condition(RUNNING, "True", "InProgress", "")).build());
+                new StorageVersionMigrationStatusBuilder(migration.getStatus())
+                        .withConditions(
+                                condition(
+                                        RUNNING,
+                                        "True",
+                                        "MigrationRunning",
+                                        "The migration is running"))
+                        .build());
+        return ReconcileResult.done();
     }
 
     private void migrate(StorageVersionMigration migration, ApiResource resource)
@@ -128,16 +163,22 @@ public final class StorageVersionMigrationController implements ControlLoop {
                 return;
             }
         }
-        finish(migration, SUCCEEDED, "");
+        finish(migration, SUCCEEDED, COMPLETED);
     }
 
-    private void finish(StorageVersionMigration migration, String outcome, String message) {
+    private void finish(StorageVersionMigration migration, String outcome, String message)
+            throws InterruptedException {
+        crds.finish(migration, outcome.equals(SUCCEEDED));
         write(
                 migration,
                 new StorageVersionMigrationStatusBuilder(migration.getStatus())
                         .withConditions(
-                                condition(RUNNING, "False", outcome, ""),
-                                condition(outcome, "True", outcome, message))
+                                condition(RUNNING, "False", "MigrationCompleted", COMPLETED),
+                                condition(
+                                        outcome,
+                                        "True",
+                                        "StorageVersionMigration" + outcome,
+                                        message))
                         .build());
     }
 
@@ -145,7 +186,7 @@ public final class StorageVersionMigrationController implements ControlLoop {
         return new ConditionBuilder()
                 .withType(type)
                 .withStatus(status)
-                .withReason("StorageVersionMigration" + reason)
+                .withReason(reason)
                 .withMessage(message)
                 .withLastTransitionTime(ApiTimestamps.seconds(context.clock().instant()))
                 .build();
