@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -29,6 +30,8 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Calls the endpoints of single sign-on as the UIs do, on two replicas of the gateway. */
 class SingleSignOnTest {
@@ -100,6 +103,25 @@ class SingleSignOnTest {
                                 + renewedToken
                                 + "&post_logout_redirect_uri="
                                 + second.uri("/ui/"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unknown, 404", "refresh, 401"})
+    void aLateRequestBodyDoesNotLoseTheResponse(String endpoint, int code) throws Exception {
+        var late = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
+        var content = BodyPublishers.ofByteArray(new byte[500_000]);
+        var body =
+                BodyPublishers.fromPublisher(
+                        subscriber -> late.execute(() -> content.subscribe(subscriber)), 500_000);
+        var request =
+                first.request("/ui/oauth2/" + endpoint)
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .POST(body);
+
+        var response = first.withoutCertificate().send(request.build(), BodyHandlers.ofString());
+
+        assertThat(response.statusCode()).isEqualTo(code);
+        assertThat(response.headers().allValues("Connection")).isEmpty();
     }
 
     @Test

@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 @SuppressWarnings("serial") // never serialized
 final class LoginServlet extends HttpServlet {
 
+    private static final int DISCARD_LIMIT_BYTES = 1 << 20;
+
     private final Supplier<Filter> flow;
 
     private LoginServlet(Supplier<Filter> flow) {
@@ -57,6 +59,9 @@ final class LoginServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response)
             throws IOException, ServletException {
+        // Jetty ends an upload that the response precedes, and the client may lose that response.
+        request.getParameterMap();
+        request.getInputStream().skip(DISCARD_LIMIT_BYTES);
         try {
             flow.get()
                     .doFilter(
