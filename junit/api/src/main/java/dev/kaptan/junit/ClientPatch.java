@@ -1,9 +1,11 @@
 package dev.kaptan.junit;
 
 import dev.kaptan.junit.hook.ClientEnvironment;
+import dev.kaptan.junit.hook.HostClusterGuard;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.util.EnumMap;
@@ -33,7 +35,9 @@ enum ClientPatch {
 
     private static final String HOOKS = ClientEnvironment.class.getPackageName() + ".";
 
+    private static final String SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
     private static @Nullable Map<ClientPatch, Throwable> failures;
+    private static boolean triedAtLaunch;
 
     final String className;
 
@@ -66,6 +70,31 @@ enum ClientPatch {
             }
         }
         return failures;
+    }
+
+    /** Like {@link #installAll}, before JUnit has loaded any test. */
+    static synchronized void installAtLaunch() {
+        triedAtLaunch |= failures == null;
+        installAll();
+    }
+
+    /**
+     * Fails if a client that Kaptan can neither direct nor stop may reach the host's cluster. Of
+     * fabric8, that is only a client from before the launch, because properties direct later ones.
+     */
+    static synchronized void requireGuarded() {
+        boolean hasRealCluster =
+                HostClusterGuard.kubeconfigs().findAny().isPresent()
+                        || new File(SERVICE_ACCOUNT).exists();
+        installAll()
+                .forEach((patch, failure) -> {
+                    if (hasRealCluster && (patch == OFFICIAL || triedAtLaunch)) {
+                        throw new IllegalStateException(
+                                "kaptan-junit cannot keep the clients of %s away from this host's cluster. Do not load that class before JUnit's launcher starts, or in another class loader"
+                                        .formatted(patch.className),
+                                failure);
+                    }
+                });
     }
 
     private void install() throws ReflectiveOperationException, IOException {

@@ -76,6 +76,7 @@ final class DefaultClientConfig {
 
     /** Points clients at the current default URL. Only the first values are restored later. */
     private static void redirect() {
+        ClientPatch.requireGuarded();
         var url = IsolatedRuntime.provider().defaultUrl();
         var undo = new ArrayList<Runnable>();
         undo.add(OfficialClientRedirect.to(url));

@@ -26,7 +26,7 @@ public final class KaptanTestListener implements TestExecutionListener {
 
     /** Called by JUnit, before it loads the tests. */
     public KaptanTestListener() {
-        ClientPatch.installAll();
+        ClientPatch.installAtLaunch();
     }
 
     @Override

@@ -1,11 +1,9 @@
 package dev.kaptan.junit;
 
 import dev.kaptan.junit.hook.ClientEnvironment;
-import dev.kaptan.junit.hook.HostClusterGuard;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,8 +17,6 @@ import java.nio.file.StandardCopyOption;
  */
 final class OfficialClientRedirect {
 
-    private static final String SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
-
     private static final String KUBECONFIG =
             """
             current-context: kaptan
@@ -33,22 +29,11 @@ final class OfficialClientRedirect {
 
     private OfficialClientRedirect() {}
 
-    /**
-     * Sends new clients to a URL, and returns the action that ends that.
-     *
-     * @throws IllegalStateException if that is impossible, and they would find a real cluster
-     */
+    /** Sends new clients to a URL, and returns the action that ends that. */
     static synchronized Runnable to(String url) {
         var failure = ClientPatch.installAll().get(ClientPatch.OFFICIAL);
         if (failure == null && DefaultClientConfig.isOnClassPath(ClientPatch.OFFICIAL.className)) {
             ClientEnvironment.setKubeconfig(write(url));
-        } else if (failure != null && findsRealCluster()) {
-            throw new IllegalStateException(
-                    "kaptan-junit cannot keep Config.defaultClient() away from this host's cluster."
-                            + " Do not load "
-                            + ClientPatch.OFFICIAL.className
-                            + " before JUnit's launcher starts, or in another class loader",
-                    failure);
         }
         return () -> ClientEnvironment.setKubeconfig(null);
     }
@@ -67,10 +52,5 @@ final class OfficialClientRedirect {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static boolean findsRealCluster() {
-        return HostClusterGuard.kubeconfigs().findAny().isPresent()
-                || new File(SERVICE_ACCOUNT).exists();
     }
 }

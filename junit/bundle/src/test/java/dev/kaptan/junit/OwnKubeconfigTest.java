@@ -35,6 +35,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -204,6 +205,31 @@ class OwnKubeconfigTest {
         }
     }
 
+    @KaptanTest
+    static class UsingAnEarlyClient {
+        static KubernetesClient early;
+
+        @Test
+        void neverRuns() {
+            fabric8(early, "early");
+        }
+
+        public static void main(String[] args) {
+            early = new KubernetesClientBuilder().build();
+            var listener = new SummaryGeneratingListener();
+            LauncherFactory.create()
+                    .execute(
+                            request()
+                                    .selectors(
+                                            DiscoverySelectors.selectClass(
+                                                    UsingAnEarlyClient.class))
+                                    .build(),
+                            listener);
+            listener.getSummary().printFailuresTo(new PrintWriter(System.out, true), 1);
+            System.exit(0);
+        }
+    }
+
     public static void main(String[] args) {
         var classes =
                 Stream.of(
@@ -223,8 +249,9 @@ class OwnKubeconfigTest {
         System.exit((int) listener.getSummary().getTotalFailureCount());
     }
 
-    @Test
-    void onlyTestsThatAskForItReachTheDevelopersCluster(@TempDir Path home) throws Exception {
+    /** Runs a main class, and returns the origins of the requests that reached the stub. */
+    private static List<String> origins(Class<?> main, String expectedOutput, Path home)
+            throws Exception {
         var origins = new CopyOnWriteArrayList<String>();
         var stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         stub.createContext(
@@ -238,12 +265,23 @@ class OwnKubeconfigTest {
                 });
         stub.start();
         try {
-            assertThat(runWithClusterAt(stub.getAddress().getPort(), home))
-                    .contains("6 tests passed");
+            assertThat(runWithClusterAt(main, stub.getAddress().getPort(), home))
+                    .contains(expectedOutput);
         } finally {
             stub.stop(0);
         }
-        assertThat(origins)
+        return origins;
+    }
+
+    @Test
+    void aClientFromBeforeTheLaunchFailsTheClass(@TempDir Path home) throws Exception {
+        assertThat(origins(UsingAnEarlyClient.class, "before JUnit's launcher starts", home))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTestsThatAskForItReachTheDevelopersCluster(@TempDir Path home) throws Exception {
+        assertThat(origins(OwnKubeconfigTest.class, "6 tests passed", home))
                 .containsExactly(
                         "named",
                         "without-kaptan",
@@ -255,7 +293,7 @@ class OwnKubeconfigTest {
                         "again");
     }
 
-    private static String runWithClusterAt(int port, Path home) throws Exception {
+    private static String runWithClusterAt(Class<?> main, int port, Path home) throws Exception {
         var kubeconfig = Files.createDirectory(home.resolve(".kube")).resolve("config");
         Files.writeString(
                 kubeconfig,
@@ -273,7 +311,7 @@ class OwnKubeconfigTest {
                                 "-XX:TieredStopAtLevel=1",
                                 "-classpath",
                                 System.getProperty("java.class.path"),
-                                OwnKubeconfigTest.class.getName())
+                                main.getName())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         command.environment().put("HOME", home.toString());
