@@ -107,7 +107,13 @@ final class PluginParts {
                                 base.threads,
                                 clock));
         devices =
-                new DraManager(checkpoints, deviceDrivers, claims, cdi, NodeInfoCollector.bootId());
+                new DraManager(
+                        checkpoints,
+                        () -> siblingCheckpoints(properties),
+                        deviceDrivers,
+                        claims,
+                        cdi,
+                        NodeInfoCollector.bootId());
     }
 
     /** The nodes that share an engine have their directories side by side. */

@@ -25,6 +25,11 @@ public final class CdiDeviceInjector {
         this.engine = engine;
     }
 
+    /** Returns whether a CDI device is hardware of the host, and not only variables and mounts. */
+    public boolean hasDeviceFile(String name) {
+        return specs.hasDeviceFile(name);
+    }
+
     /**
      * Returns the container spec with the given CDI devices added.
      *

@@ -43,6 +43,20 @@ public final class CdiSpecReader {
      * @throws PodConfigException if the device is unknown or defined in two files of one directory
      */
     List<CdiContainerEdits> edits(String name) {
+        var found = require(name);
+        return List.of(
+                CdiContainerEdits.of(name, found.device().path("containerEdits")),
+                CdiContainerEdits.of(name, found.spec().path("containerEdits")));
+    }
+
+    /** Returns whether a known device adds a device file of its own. */
+    boolean hasDeviceFile(String name) {
+        return directories.stream()
+                .flatMap(directory -> find(directory, name).stream())
+                .anyMatch(found -> !found.device().at("/containerEdits/deviceNodes").isEmpty());
+    }
+
+    private DeviceMatch require(String name) {
         for (var directory : directories) {
             var deviceMatch = find(directory, name);
             if (deviceMatch.size() > 1) {
@@ -54,10 +68,7 @@ public final class CdiSpecReader {
                                         deviceMatch.get(1).file()));
             }
             if (!deviceMatch.isEmpty()) {
-                var one = deviceMatch.getFirst();
-                return List.of(
-                        CdiContainerEdits.of(name, one.device().path("containerEdits")),
-                        CdiContainerEdits.of(name, one.spec().path("containerEdits")));
+                return deviceMatch.getFirst();
             }
         }
         throw PodConfigException.of("unresolvable CDI devices " + name);

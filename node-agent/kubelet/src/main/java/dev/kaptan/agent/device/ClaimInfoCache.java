@@ -57,6 +57,10 @@ final class ClaimInfoCache {
         return all.get(key);
     }
 
+    List<ClaimInfo> all() {
+        return List.copyOf(all.values());
+    }
+
     List<ClaimInfo> of(String pod) {
         return all.values().stream().filter(claimInfo -> claimInfo.isUsedBy(pod)).toList();
     }

@@ -10,13 +10,16 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.ContainerSpec;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Prepares and unprepares the DRA devices of this node's Pods. Each request is recorded on disk
@@ -25,6 +28,7 @@ import java.util.List;
  */
 public final class DraManager {
     private final ClaimInfoCache claimInfos;
+    private final SiblingClaims siblings;
     private final DraPluginManager drivers;
     private final DraApi api;
     private final CdiDeviceInjector cdi;
@@ -33,15 +37,18 @@ public final class DraManager {
 
     /**
      * @param directory the checkpoint directory
+     * @param siblings returns those of the host's other nodes
      * @param boot the host's boot ID; prepared devices do not survive a reboot
      */
     public DraManager(
             Path directory,
+            Supplier<List<Path>> siblings,
             DraPluginManager drivers,
             DraApi api,
             CdiDeviceInjector cdi,
             String boot) {
         this.claimInfos = new ClaimInfoCache(directory);
+        this.siblings = new SiblingClaims(siblings, cdi, boot);
         this.drivers = drivers;
         this.api = api;
         this.cdi = cdi;
@@ -56,15 +63,18 @@ public final class DraManager {
      */
     public void prepare(Pod pod) throws IOException {
         var uid = PodAccessors.uid(pod);
-        var missing = new ArrayList<ClaimInfo>();
+        var missing = new LinkedHashMap<ClaimInfo, ResourceClaim>();
         for (var use : PodClaimReference.of(pod)) {
             var known = claimInfos.find(key(pod, use));
             if (known == null || !known.isPrepared(boot) || !known.isUsedBy(uid)) {
-                missing.add(fetchAndValidate(pod, use));
+                var claim = ResourceClaimValidator.fetch(pod, use, api);
+                missing.put(validate(pod, use, claim), claim);
             }
         }
-        for (var note : missing) {
-            locks.withLock(note.key(), () -> prepare(uid, note));
+        for (var each : missing.entrySet()) {
+            var note = each.getKey();
+            var results = ResourceClaimValidator.results(each.getValue());
+            siblings.whileFree(results, () -> locks.withLock(note.key(), () -> prepare(uid, note)));
         }
     }
 
@@ -72,8 +82,9 @@ public final class DraManager {
         return ClaimInfo.key(pod.getMetadata().getNamespace(), use.claim());
     }
 
-    private ClaimInfo fetchAndValidate(Pod pod, PodClaimReference use) throws IOException {
-        var note = ResourceClaimValidator.fetch(pod, use, api);
+    private ClaimInfo validate(Pod pod, PodClaimReference use, ResourceClaim claim)
+            throws IOException {
+        var note = ResourceClaimValidator.of(pod, use, claim);
         for (var driverState : note.parts()) {
             var registered = drivers.require(driverState.driver());
         }

@@ -23,12 +23,11 @@ public final class ResourceClaimValidator {
      */
     public static void requireUsable(Pod pod, DraApi api) throws PluginDriverException {
         for (var use : PodClaimReference.of(pod)) {
-            fetch(pod, use, api);
+            of(pod, use, fetch(pod, use, api));
         }
     }
 
-    /** Reads and validates a claim, and returns what must be prepared for the Pod. */
-    static ClaimInfo fetch(Pod pod, PodClaimReference use, DraApi api)
+    static ResourceClaim fetch(Pod pod, PodClaimReference use, DraApi api)
             throws PluginDriverException {
         var claim = api.claim(pod.getMetadata().getNamespace(), use.claim());
         if (claim == null) {
@@ -36,7 +35,13 @@ public final class ResourceClaimValidator {
                     "fetch ResourceClaim %s: resourceclaims.resource.k8s.io \"%s\" not found"
                             .formatted(use.claim(), use.claim()));
         }
-        return of(pod, use, claim);
+        return claim;
+    }
+
+    /** Returns the devices of a claim that is allocated. */
+    static List<DeviceRequestAllocationResult> results(ResourceClaim claim) {
+        var devices = claim.getStatus().getAllocation().getDevices();
+        return devices == null ? List.of() : devices.getResults();
     }
 
     /** Validates the claim and returns what must be prepared for the Pod. */
@@ -64,8 +69,7 @@ public final class ResourceClaimValidator {
             throw PluginDriverException.of(
                     "ResourceClaim %s: not allocated".formatted(meta.getName()));
         }
-        List<DeviceRequestAllocationResult> results =
-                allocation.getDevices() == null ? List.of() : allocation.getDevices().getResults();
+        var results = results(claim);
         return new ClaimInfo(
                 meta.getNamespace(),
                 meta.getName(),

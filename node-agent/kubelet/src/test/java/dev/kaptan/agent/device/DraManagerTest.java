@@ -31,11 +31,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -48,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /**
  * Tests the DRA driver calls for Pod claims, over real sockets, and the state that remains
@@ -127,8 +130,13 @@ class DraManagerTest {
 
     /** Creates a manager in the state of a newly started agent. */
     private DraManager devices(String boot) {
+        return devices(boot, "notes");
+    }
+
+    private DraManager devices(String boot, String own, String... siblings) {
         return new DraManager(
-                directory.resolve("notes"),
+                directory.resolve(own),
+                () -> Stream.of(siblings).map(directory::resolve).toList(),
                 drivers,
                 api,
                 new CdiDeviceInjector(
@@ -181,6 +189,38 @@ class DraManagerTest {
         devices.release("u1");
         assertThat(driver.calls()).containsExactly("prepare c", "unprepare c");
         assertThat(driver.preparedSpecs()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, false", "true, true, true", "false, false, true"})
+    void theNodesOfAHostShareNoHardware(boolean hardware, boolean admin, boolean free)
+            throws Exception {
+        register();
+        allocate("first", DRIVER, "u1");
+        allocate("second", DRIVER, "u2");
+        var result = ResourceClaimValidator.results(claims.get("second")).getFirst();
+        result.setPool("of-the-other-node");
+        result.setAdminAccess(admin);
+        var one = devices("boot-1", "one", "two");
+        var two = devices("boot-1", "two", "one");
+        one.prepare(using("first", pod("u1")));
+        if (hardware) {
+            Files.writeString(
+                    driver.preparedSpecs().getFirst(),
+                    "    deviceNodes: [{path: /dev/null}]\n",
+                    StandardOpenOption.APPEND);
+        }
+        var pod = using("second", pod("u2"));
+
+        if (!free) {
+            assertThatThrownBy(() -> two.prepare(pod))
+                    .hasMessageContaining("in use on another node of this host");
+            assertThat(driver.calls()).containsExactly("prepare first");
+            one.release("u1");
+        }
+        two.prepare(pod);
+
+        assertThat(env(two, pod)).containsExactly(new EnvironmentVariable("DEVICE", "second"));
     }
 
     @Test
