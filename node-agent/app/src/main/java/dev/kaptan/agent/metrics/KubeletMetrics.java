@@ -36,6 +36,7 @@ public final class KubeletMetrics implements MeterBinder {
                 .tag("container_state", "running")
                 .description("Running containers")
                 .register(registry);
+        pods.handle(new TerminationMetrics(registry));
     }
 
     private static double runningPods(RuntimePodCache view) {

@@ -4,6 +4,7 @@ import dev.kaptan.agent.staticpod.StaticPodSource;
 import dev.kaptan.agent.worker.PodSource;
 import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.Informer;
+import dev.kaptan.client.cache.InformerEventHandler;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -73,6 +74,11 @@ public final class NodePodSource implements PodSource {
                         staticPods.all().stream().map(this::withMirrorStatus))
                 .map(view)
                 .toList();
+    }
+
+    /** Reports the changes of the Pod objects from the API. */
+    public void handle(InformerEventHandler<Pod> handler) {
+        informer.handle(handler);
     }
 
     /** Returns all Pod objects from the API, including mirror Pods. */

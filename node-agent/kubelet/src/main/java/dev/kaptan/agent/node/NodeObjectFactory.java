@@ -4,6 +4,7 @@ import dev.kaptan.agent.spec.KubeletRelease;
 import dev.kaptan.agent.spec.QuantityFormatter;
 import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.helpers.KaptanVersion;
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeInfo;
@@ -37,6 +38,9 @@ import java.util.function.IntSupplier;
 final class NodeObjectFactory {
     /** The release that enabled NodeDeclaredFeatures by default. */
     private static final int FIRST_WITH_DECLARED_FEATURES = 36;
+
+    private static final int FIRST_WITH_USER_NAMESPACE_FIELD = 37;
+    private static final boolean IN_USER_NAMESPACE = !UserNamespace.isInitial();
 
     /** The number of images in the Node status. Like upstream, only the largest are reported. */
     private static final int MAX_IMAGES = 50;
@@ -176,6 +180,9 @@ final class NodeObjectFactory {
                                                 serverMinor.getAsInt(),
                                                 KubeletRelease.LATEST_MINOR)))
                         .withKubeProxyVersion("");
+        if (serverMinor.getAsInt() >= FIRST_WITH_USER_NAMESPACE_FIELD) {
+            info.withRunningInUserNamespace(IN_USER_NAMESPACE);
+        }
         RuntimeInfo runtime = observed.runtime();
         return runtime == null
                 ? info.withArchitecture("")

@@ -34,6 +34,7 @@ final class PodConditionGenerator {
                     "Initialized",
                     "ContainersReady",
                     "Ready",
+                    "PodScheduled",
                     RESIZE_PENDING,
                     RESIZE_IN_PROGRESS,
                     RESTARTING);
@@ -55,9 +56,7 @@ final class PodConditionGenerator {
         conditions.add(initialized(inits, mains));
         conditions.add(ready(containersReady));
         conditions.add(containersReady);
-        if (existing("PodScheduled") == null) {
-            conditions.add(met("PodScheduled"));
-        }
+        conditions.add(met("PodScheduled"));
         addResizing(conditions);
         if (PodContainer.all(pod).stream().anyMatch(PodContainer::mayRestartAll)) {
             conditions.add(restarting());
