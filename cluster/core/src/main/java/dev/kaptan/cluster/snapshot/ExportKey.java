@@ -41,12 +41,16 @@ public record ExportKey(String salt, int iterations, String check) {
         }
     }
 
+    /** A new key, with the cipher that {@link #unlock} would derive again. */
+    public record Created(ExportKey key, StoredValueCipher cipher) {}
+
     /** Returns a key with a new salt. */
-    public static ExportKey create(String passphrase) {
+    public static Created create(String passphrase) {
         var random = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(random);
         var salt = HexFormat.of().formatHex(random);
-        return new ExportKey(salt, ITERATIONS, Sha256.hex(derive(passphrase, salt, ITERATIONS)));
+        var key = derive(passphrase, salt, ITERATIONS);
+        return new Created(new ExportKey(salt, ITERATIONS, Sha256.hex(key)), cipher(key));
     }
 
     /**
@@ -59,6 +63,10 @@ public record ExportKey(String salt, int iterations, String check) {
         if (!Sha256.hex(key).equals(check)) {
             throw new UserException("the passphrase is wrong");
         }
+        return cipher(key);
+    }
+
+    private static StoredValueCipher cipher(byte[] key) {
         return StoredValueCipher.ofKey("export", key);
     }
 

@@ -43,15 +43,15 @@ public record SealedKeys(ExportKey key, Map<String, String> files) {
 
     /** Encrypts files, by their paths relative to {@code pki}. */
     public static SealedKeys seal(Map<String, String> plain, String passphrase) {
-        var key = ExportKey.create(passphrase);
-        var cipher = key.unlock(passphrase);
+        var created = ExportKey.create(passphrase);
+        var cipher = created.cipher();
         var files = new HashMap<String, String>();
         plain.forEach((name, text) ->
                 files.put(
                         name,
                         Base64.getEncoder()
                                 .encodeToString(cipher.seal(name, text.getBytes(UTF_8)))));
-        return new SealedKeys(key, files);
+        return new SealedKeys(created.key(), files);
     }
 
     /**

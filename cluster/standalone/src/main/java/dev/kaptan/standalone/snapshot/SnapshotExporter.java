@@ -69,9 +69,9 @@ public record SnapshotExporter(
     public String export(Path file, @Nullable StoreClient store, boolean withVolumes)
             throws IOException, InterruptedException {
         BackupArchive.requireReplaceable(file);
-        var key = passphrase == null ? null : ExportKey.create(passphrase);
-        var cipher =
-                key == null || passphrase == null ? StoredValueCipher.NONE : key.unlock(passphrase);
+        var created = passphrase == null ? null : ExportKey.create(passphrase);
+        var key = created == null ? null : created.key();
+        var cipher = created == null ? StoredValueCipher.NONE : created.cipher();
         try (var archive = BackupArchive.in(dataDirectory)) {
             var directory = archive.directory();
             new SnapshotWriter(dataDirectory)
