@@ -42,6 +42,7 @@ import dev.kaptan.agent.worker.PodWorkers;
 import dev.kaptan.agent.worker.ProbeResultListener;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.agent.worker.TerminationMessageReader;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.client.json.ModelSerialization;
 import dev.kaptan.client.trace.PodTracer;
 import dev.kaptan.cluster.KaptanCluster;
@@ -81,24 +82,27 @@ final class InMemoryNode implements AutoCloseable {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(5);
     private static final List<String> ADDRESSES = List.of("127.0.0.1");
     private static final long MEMORY = 24L << 30;
-    private static final Node NODE =
-            ModelSerialization.SHARED.unmarshal(
-                    """
-                    {"metadata": {"name": "memory", "labels": {"kubernetes.io/os": "linux"}}, "status": {"nodeInfo": {"kubeletVersion": "v1.34.3"},
-                     "allocatable": {"cpu": "2", "memory": "24Gi", "pods": "110"}}}\
-                    """,
-                    Node.class);
+    private static final String NODE =
+            """
+            {"metadata": {"name": "memory", "labels": {"kubernetes.io/os": "linux"}}, "status": {"nodeInfo": {"kubeletVersion": "v%s.0"},
+             "allocatable": {"cpu": "2", "memory": "24Gi", "pods": "110"}}}\
+            """;
 
-    private final KaptanCluster cluster =
-            KaptanCluster.builder().inMemory().kubernetesVersion("1.35").enableOnly().start();
-    private final KubernetesClient client = ScenarioPod.inNewNamespace(cluster.client());
+    private final KaptanCluster cluster;
+    private final KubernetesClient client;
+    private final Node node;
     private final HandlerServer web = new HandlerServer(InetAddress.getLoopbackAddress());
     private final Path directory;
     private int runs;
 
-    InMemoryNode(Path directory) throws IOException {
+    InMemoryNode(Path directory, KubernetesRelease release) throws IOException {
         this.directory = directory;
-        client.resource(NODE).create();
+        // The kubelet 1.34 is recorded with two features of 1.35.
+        var served = release.equals(KubernetesRelease.V1_34) ? "1.35" : release.toString();
+        cluster = KaptanCluster.builder().inMemory().kubernetesVersion(served).enableOnly().start();
+        client = ScenarioPod.inNewNamespace(cluster.client());
+        node = ModelSerialization.SHARED.unmarshal(NODE.formatted(release), Node.class);
+        client.resource(node).create();
     }
 
     /**
@@ -258,7 +262,7 @@ final class InMemoryNode implements AutoCloseable {
                             time.duringCalls(
                                     ConfigMapAndSecretSource.class,
                                     new ApiConfigMapAndSecretSource(client)),
-                            new ResourceFieldResolver(NODE.getStatus()::getAllocatable),
+                            new ResourceFieldResolver(node.getStatus()::getAllocatable),
                             host::readEnvFile);
             var starter =
                     new ContainerStarter(
@@ -371,12 +375,12 @@ final class InMemoryNode implements AutoCloseable {
 
         @Override
         public Node cached() {
-            return NODE;
+            return node;
         }
 
         @Override
         public Node current() {
-            return NODE;
+            return node;
         }
     }
 

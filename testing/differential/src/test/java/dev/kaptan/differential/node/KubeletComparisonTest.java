@@ -2,7 +2,7 @@ package dev.kaptan.differential.node;
 
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
-import dev.kaptan.differential.UpstreamControlPlane;
+import dev.kaptan.differential.Recordings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class KubeletComparisonTest {
 
     private static final int MAX_SHRUNK = Integer.getInteger("kaptan.node.shrunk", 5);
 
-    private final KubeletRecordings recordings = new KubeletRecordings();
+    private final KubeletRecordings recordings = new KubeletRecordings(Recordings.ofUpstream());
     private LiveNode kubelet;
     private InMemoryNode memory;
 
@@ -41,7 +41,7 @@ class KubeletComparisonTest {
 
     private void compare(Path kubeconfig, Path directory) throws IOException {
         try (var live = new LiveNode(kubeconfig, directory, true);
-                var inMemory = new InMemoryNode(directory)) {
+                var inMemory = new InMemoryNode(directory, recordings.release())) {
             kubelet = live;
             memory = inMemory;
             var scenarios = NodeScenario.selected().stream().filter(this::needsRun).toList();
@@ -64,8 +64,7 @@ class KubeletComparisonTest {
                                                     smaller -> !compare(smaller).isEmpty())
                                             .title()));
             AcceptedDifferences.requireExplained(
-                    UpstreamControlPlane.release(),
-                    differences.stream().flatMap(List::stream).toList());
+                    recordings.release(), differences.stream().flatMap(List::stream).toList());
         }
     }
 
@@ -76,7 +75,10 @@ class KubeletComparisonTest {
                         .of(scenario)
                         .filter(recorded ->
                                 scenario.needsEngine()
-                                        || scenario.compare(recorded, memory.run(scenario))
+                                        || scenario.compare(
+                                                        recordings.release(),
+                                                        recorded,
+                                                        memory.run(scenario))
                                                 .isEmpty())
                         .isEmpty();
     }
@@ -99,9 +101,13 @@ class KubeletComparisonTest {
                                     scenario.steps().get(step).changesSource()
                                             ? null
                                             : seen ->
-                                                    scenario.compare(step, seen, kaptan.get(step))
+                                                    scenario.compare(
+                                                                    recordings.release(),
+                                                                    step,
+                                                                    seen,
+                                                                    kaptan.get(step))
                                                             .isEmpty());
-            var differences = scenario.compare(observed, kaptan);
+            var differences = scenario.compare(recordings.release(), observed, kaptan);
             differences.stream()
                     .limit(1)
                     .forEach(

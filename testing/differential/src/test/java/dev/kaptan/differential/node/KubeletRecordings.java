@@ -1,6 +1,7 @@
 package dev.kaptan.differential.node;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.Observation;
 import dev.kaptan.differential.Recordings;
 import dev.kaptan.differential.scenario.ScenarioRecording;
@@ -27,8 +28,8 @@ import java.util.stream.Stream;
 final class KubeletRecordings {
     static final int COMMITTED_SEEDS = 200;
 
-    private static final Path COMMITTED = Path.of("recordings/1.34/node");
-    private static final Path OTHER_SEEDS = Path.of("target/node-recordings/generated.jsonl");
+    private final Recordings recordings;
+    private final Path otherSeeds;
 
     private final Set<String> committed =
             Stream.concat(
@@ -37,6 +38,19 @@ final class KubeletRecordings {
                     .map(NodeScenario::name)
                     .collect(Collectors.toSet());
     private final Map<Path, Map<String, JsonNode>> files = new HashMap<>();
+
+    KubeletRecordings(Recordings recordings) {
+        this.recordings = recordings;
+        otherSeeds = Path.of("target/node-recordings", recordings + ".jsonl");
+    }
+
+    static KubeletRecordings newest() {
+        return new KubeletRecordings(Recordings.of("node").getFirst());
+    }
+
+    KubernetesRelease release() {
+        return recordings.release();
+    }
 
     /** Returns the observation after each step, or nothing if these steps were not recorded. */
     synchronized Optional<List<Observation>> of(NodeScenario scenario) {
@@ -55,7 +69,7 @@ final class KubeletRecordings {
     /** Replaces a recording; a committed one only with {@code -Dkaptan.rewrite=golden}. */
     synchronized void offer(NodeScenario scenario, List<Observation> observations) {
         var file = file(scenario);
-        if (!file.equals(OTHER_SEEDS) && !Recordings.isRewriting()) {
+        if (!file.equals(otherSeeds) && !Recordings.isRewriting()) {
             return;
         }
         var line = Json.object().put("title", scenario.title()).put("checksum", checksum(scenario));
@@ -64,7 +78,7 @@ final class KubeletRecordings {
         lines.put(scenario.title(), line);
         lines.keySet()
                 .removeIf(title ->
-                        !file.equals(OTHER_SEEDS)
+                        !file.equals(otherSeeds)
                                 && !committed.contains(scenario.file() + ": " + title));
         try {
             Files.createDirectories(file.getParent());
@@ -80,8 +94,8 @@ final class KubeletRecordings {
 
     private Path file(NodeScenario scenario) {
         return committed.contains(scenario.name())
-                ? COMMITTED.resolve(scenario.file() + ".jsonl")
-                : OTHER_SEEDS;
+                ? recordings.file("node/" + scenario.file())
+                : otherSeeds;
     }
 
     private Map<String, JsonNode> lines(Path file) {

@@ -1,6 +1,5 @@
 package dev.kaptan.differential.node;
 
-import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.AcceptedDifferences;
 import dev.kaptan.differential.Difference;
 import dev.kaptan.testing.TestParts;
@@ -24,7 +23,7 @@ class LiveNodeTest {
     /** On a busy host, a delay may fall into another class. */
     private static final int ATTEMPTS = Integer.getInteger("kaptan.node.attempts", 3);
 
-    private final KubeletRecordings kubelet = new KubeletRecordings();
+    private final KubeletRecordings kubelet = KubeletRecordings.newest();
 
     static Stream<String> engines() {
         return TestParts.select(List.of("embedded", "docker"));
@@ -35,7 +34,7 @@ class LiveNodeTest {
     void everyDifferenceHasAStatedReason(String engine, @TempDir Path directory)
             throws IOException {
 
-        try (var cluster = RealCluster.kaptan(directory, engine)) {
+        try (var cluster = RealCluster.kaptan(directory, engine, kubelet.release())) {
             try (var node = new LiveNode(cluster.kubeconfig(), directory, false)) {
                 var scenarios = NodeScenario.selected();
                 var differences =
@@ -46,8 +45,7 @@ class LiveNodeTest {
                         differences.stream().filter(found -> !found.isEmpty()).count(),
                         scenarios.size());
                 AcceptedDifferences.requireExplained(
-                        KubernetesRelease.V1_34,
-                        differences.stream().flatMap(List::stream).toList());
+                        kubelet.release(), differences.stream().flatMap(List::stream).toList());
             }
         }
     }
@@ -66,9 +64,13 @@ class LiveNodeTest {
                             scenario,
                             step ->
                                     seen ->
-                                            onEngine.compare(step, recorded.get(step), seen)
+                                            onEngine.compare(
+                                                            kubelet.release(),
+                                                            step,
+                                                            recorded.get(step),
+                                                            seen)
                                                     .isEmpty());
-            var differences = onEngine.compare(recorded, observed);
+            var differences = onEngine.compare(kubelet.release(), recorded, observed);
             differences.forEach(
                     found -> System.out.println(found.caseName() + ": " + found.summary()));
             if (differences.isEmpty() || attempt == ATTEMPTS) {

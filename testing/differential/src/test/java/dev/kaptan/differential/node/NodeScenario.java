@@ -104,21 +104,22 @@ record NodeScenario(String file, String title, boolean needsEngine, List<NodeSte
     /**
      * Returns the differences that have no stated reason, each at the step where it first shows.
      */
-    List<Difference> compare(List<Observation> kubelet, List<Observation> kaptan) {
+    List<Difference> compare(
+            KubernetesRelease release, List<Observation> kubelet, List<Observation> kaptan) {
         var byPath = new LinkedHashMap<String, Difference>();
         for (int step = 0; step < steps.size(); step++) {
-            compare(step, kubelet.get(step), kaptan.get(step))
+            compare(release, step, kubelet.get(step), kaptan.get(step))
                     .forEach(found -> byPath.putIfAbsent(found.path(), found));
         }
         return List.copyOf(byPath.values());
     }
 
-    List<Difference> compare(int step, Observation kubelet, Observation kaptan) {
+    List<Difference> compare(
+            KubernetesRelease release, int step, Observation kubelet, Observation kaptan) {
         var name = "node %s, step %d (%s)".formatted(name(), step + 1, steps.get(step).text());
         var differences = kubelet.compareWith(InMemoryNode.complete(kaptan, kubelet), name);
         return AcceptedDifferences.unexplained(
-                KubernetesRelease.V1_34,
-                differences.stream().filter(found -> !isMissedState(found)).toList());
+                release, differences.stream().filter(found -> !isMissedState(found)).toList());
     }
 
     /** The kubelet may never write a container's state that lasts only a second or two. */

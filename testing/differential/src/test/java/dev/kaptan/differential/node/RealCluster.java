@@ -1,5 +1,6 @@
 package dev.kaptan.differential.node;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.testing.ExternalCommand;
 import dev.kaptan.testing.FreePort;
 
@@ -40,7 +41,7 @@ record RealCluster(Path kubeconfig, Runnable stop) implements AutoCloseable {
     }
 
     /** Runs {@code kaptan up}, without the agent's periodic syncs. */
-    static RealCluster kaptan(Path directory, String engine) {
+    static RealCluster kaptan(Path directory, String engine, KubernetesRelease release) {
         var data = directory.resolve("cluster");
         return started(
                 new RealCluster(data.resolve("kubeconfig"), () -> kaptan(data, List.of("reset"))),
@@ -50,6 +51,7 @@ record RealCluster(Path kubeconfig, Runnable stop) implements AutoCloseable {
                                         List.of(
                                                 "up",
                                                 "--engine=" + engine,
+                                                "--kubernetes-version=" + release,
                                                 "--port=" + FreePort.any(),
                                                 "--state-port=" + FreePort.any(),
                                                 "--image=busybox:1.36"))

@@ -39,7 +39,7 @@ class SimulatedNodeTest {
 
     @Test
     void itRefusesWhatTheKubeletRefusesFromTheSpecAlone(@TempDir Path directory) {
-        var recordings = new KubeletRecordings();
+        var recordings = KubeletRecordings.newest();
         var expected = new TreeMap<String, Boolean>();
         var names = new HashMap<String, String>();
         try (var cluster =

@@ -46,7 +46,8 @@ class StreamComparisonTest {
     @BeforeAll
     static void start() {
         upstream = STOP.own(RealCluster.upstream(directory));
-        kaptan = STOP.own(RealCluster.kaptan(directory, "embedded"));
+        kaptan =
+                STOP.own(RealCluster.kaptan(directory, "embedded", UpstreamControlPlane.release()));
         for (var cluster : List.of(upstream, kaptan)) {
             run(cluster, "kubectl", "wait", "--for=create", "serviceaccount/default");
             run(
