@@ -54,3 +54,35 @@ jobs:
         with:
           name: qualify-${{ matrix.group }}
           path: target/qualif*
+
+  # Upstream's published suite and images, for the newest patch of the release that Kaptan serves.
+  conformance:
+    if: ${{ !inputs.minutes }} # a release has the result in its tag
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - name: Download the suite
+        run: |
+          release=https://dl.k8s.io/release/$(curl -fsSL https://dl.k8s.io/release/stable-1.37.txt)
+          for archive in test client; do
+            curl -fsSL "$release/kubernetes-$archive-linux-amd64.tar.gz" | tar -xz -C "$RUNNER_TEMP"
+          done
+      - run: ./kaptan version
+      - run: >-
+          sudo -E env "PATH=$RUNNER_TEMP/kubernetes/client/bin:$PATH"
+          testing/conformance/run "$RUNNER_TEMP/kubernetes/test/bin/e2e.test" --engine embedded
+      - if: always()
+        run: sudo chown -R "$(id -u):$(id -g)" .
+      - if: always()
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
+        with:
+          name: conformance
+          path: |
+            target/conformance
+            target/qualification.tsv
