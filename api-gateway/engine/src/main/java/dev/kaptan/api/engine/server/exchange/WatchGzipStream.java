@@ -68,6 +68,7 @@ final class WatchGzipStream extends OutputStream {
     @Override
     public void flush() throws IOException {
         if (compressing == null) {
+            startStoredBlock(0, false); // Go's reader delivers nothing before an empty block
             out.flush();
         } else {
             compressing.flush(); // ends on a byte boundary, where another block may start

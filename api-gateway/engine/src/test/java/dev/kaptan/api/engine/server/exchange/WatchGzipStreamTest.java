@@ -31,6 +31,7 @@ class WatchGzipStreamTest {
                 out.write(event.getBytes(StandardCharsets.UTF_8));
                 out.write('\n');
                 out.flush();
+                assertThat(sent.toByteArray()).as("the marker of a flush").endsWith(0, 0, -1, -1);
                 assertThat(received(all.length())).isEqualTo(all.toString());
             }
             out.finish();
