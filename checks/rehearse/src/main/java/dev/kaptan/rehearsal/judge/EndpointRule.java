@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,17 +31,29 @@ final class EndpointRule {
     private final Map<ObjectRef, ObjectNode> services = new HashMap<>();
     private final Map<ObjectRef, ObjectNode> pods = new HashMap<>();
 
-    private EndpointRule(Transition upgrade, ClusterState state) {
+    /**
+     * The ports whose target the Pods declared before. A Pod need not declare a number otherwise.
+     */
+    private final Set<Port> declaredBefore;
+
+    private EndpointRule(Transition upgrade, ClusterState state, Set<Port> declaredBefore) {
+        this.declaredBefore = declaredBefore;
         this.upgrade = upgrade;
         state.ofKind("Service").forEach(each -> services.put(ObjectRef.of(each), each));
         state.ofKind("Pod").forEach(each -> pods.put(ObjectRef.of(each), each));
     }
 
     static List<UpgradeFinding> apply(Transition upgrade) {
-        var healthy = new EndpointRule(upgrade, upgrade.healthy());
-        var replay = new EndpointRule(upgrade, upgrade.before().state());
+        var healthy = new EndpointRule(upgrade, upgrade.healthy(), Set.of());
+        var declared =
+                healthy.ports()
+                        .filter(port ->
+                                healthy.selected(port.service).stream()
+                                        .anyMatch(pod -> declares(pod, healthy.declaration(port))))
+                        .collect(Collectors.toSet());
+        var replay = new EndpointRule(upgrade, upgrade.before().state(), declared);
         var dips = replay.replay();
-        var after = new EndpointRule(upgrade, upgrade.after().state());
+        var after = new EndpointRule(upgrade, upgrade.after().state(), declared);
         var known = healthy.ports().toList();
         var findings = new ArrayList<UpgradeFinding>();
         for (var port : Stream.concat(known.stream(), after.ports()).distinct().toList()) {
@@ -135,26 +148,31 @@ final class EndpointRule {
         return !declared.isMissingNode()
                 && selected(port.service).stream()
                         .anyMatch(pod ->
-                                hasTarget(pod, declared)
+                                hasTarget(pod, port)
                                         && (unreadyToo
                                                 ? pod.path("status").has("podIP")
                                                 : ClusterState.hasCondition(pod, "Ready")));
     }
 
-    private static boolean hasTarget(JsonNode pod, JsonNode declared) {
+    private boolean hasTarget(JsonNode pod, Port port) {
+        var declared = declaration(port);
+        return declares(pod, declared)
+                || !(declared.path("targetPort").isString() || declaredBefore.contains(port));
+    }
+
+    private static boolean declares(JsonNode pod, JsonNode declared) {
         var target = declared.path("targetPort");
-        return !target.isString()
-                || PodReferences.containers(pod.path("spec")).stream()
-                        .flatMap(container -> container.path("ports").valueStream())
-                        .anyMatch(port ->
-                                port.path("name").equals(target)
-                                        && port.path("protocol").equals(declared.path("protocol")));
+        return PodReferences.containers(pod.path("spec")).stream()
+                .flatMap(container -> container.path("ports").valueStream())
+                .anyMatch(port ->
+                        Json.text(port, target.isString() ? "name" : "containerPort")
+                                        .equals(target.asString(""))
+                                && port.path("protocol").equals(declared.path("protocol")));
     }
 
     private boolean lacksTarget(Port port) {
         var selected = selected(port.service);
-        return !selected.isEmpty()
-                && selected.stream().noneMatch(pod -> hasTarget(pod, declaration(port)));
+        return !selected.isEmpty() && selected.stream().noneMatch(pod -> hasTarget(pod, port));
     }
 
     private UpgradeFinding loss(Port port) {
@@ -187,10 +205,18 @@ final class EndpointRule {
     private UpgradeFinding unserved(Port port) {
         String cause;
         String advice;
-        if (lacksTarget(port)) {
+        var target = declaration(port).path("targetPort");
+        if (lacksTarget(port) && !target.isString()) {
+            cause =
+                    "Port %s leads to %s, which its Pods no longer declare."
+                            .formatted(port.number, target);
+            advice =
+                    "Set targetPort to the port on which the container listens, or declare that"
+                            + " port.";
+        } else if (lacksTarget(port)) {
             cause =
                     "Port %s has no endpoints: no Pod has a port named %s."
-                            .formatted(port.number, declaration(port).path("targetPort"));
+                            .formatted(port.number, target);
             advice = "Give the container's port the name that targetPort has.";
         } else if (selected(port.service).isEmpty()) {
             cause =

@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.List;
 
 class UpgradeJudgeTest extends WrittenHistory {
@@ -77,6 +79,34 @@ class UpgradeJudgeTest extends WrittenHistory {
                 .asString()
                 .startsWith("no-endpoints Service/web: ")
                 .contains("no Pod has a port named \"web\"");
+    }
+
+    private static ObjectNode listening(int port) {
+        return pod(
+                "a",
+                "containers: [{name: main, ports: [{containerPort: %d, protocol: TCP}]}]"
+                        .formatted(port),
+                READY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8080, 9090, 8080, true",
+        "8080, 8080, 9090, true",
+        "8080, 8080, 8080, false",
+        "1, 2, 8080, false"
+    })
+    void aNumericTargetThatThePodsNoLongerDeclareHasNoEndpoints(
+            int before, int after, String target, boolean found) {
+        given(service("8080"), deployment(""), listening(before));
+        write(listening(after), service(target));
+
+        assertThat(findings())
+                .hasSize(found ? 1 : 0)
+                .allSatisfy(each ->
+                        assertThat(each)
+                                .startsWith("no-endpoints Service/web: ")
+                                .contains("leads to " + target));
     }
 
     @Test
