@@ -134,7 +134,7 @@ class RehearseIT extends RehearseFixture {
         assertThat(
                         rehearse("--since=HEAD", chart, baseline, "--kubernetes-version=1.34,1.37")
                                 .orThrow())
-                .contains("safe", "1.34, 1.37", "accepts 2 more");
+                .contains("no findings", "1.34, 1.37", "accepts 2 more");
         assertFails(rehearse("--since=absent", chart), "from the revision absent");
     }
 
@@ -285,7 +285,7 @@ class RehearseIT extends RehearseFixture {
                                         "--new-values",
                                         file("moved.yaml", "{verbose: true, mode: fancy}"))
                                 .orThrow())
-                .startsWith("safe");
+                .startsWith("no findings");
     }
 
     @Test

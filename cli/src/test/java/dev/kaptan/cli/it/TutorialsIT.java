@@ -110,7 +110,7 @@ class TutorialsIT {
                 .containsSubsequence(
                         "deleted PersistentVolumeClaim/data",
                         "changed-secret Secret/login",
-                        "safe: no findings");
+                        "\nno findings in");
     }
 
     @Test

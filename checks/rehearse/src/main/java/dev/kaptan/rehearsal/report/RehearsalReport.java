@@ -290,7 +290,7 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
         runs.forEach(run -> examined.merge(run.target.release, run.coverage.examined, Math::max));
         var result =
                 switch (outcome()) {
-                    case SAFE -> runs.isEmpty() ? "nothing to rehearse" : "safe: no findings";
+                    case SAFE -> runs.isEmpty() ? "nothing to rehearse" : "no findings";
                     case INCOMPLETE -> "incomplete: no findings";
                     case BROKEN -> count(findings, "finding");
                 };
@@ -302,7 +302,7 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
                 + subject
                 + (versions().isEmpty() ? "" : ", on Kubernetes " + String.join(", ", versions()))
                 + (accepted == 0 ? "" : "; the baseline accepts %d more".formatted(accepted))
-                + "; examined %s, assumed %d, left out %d"
+                + "; examined %s, assumed %d, left out %d; no container was run"
                         .formatted(
                                 count(
                                         examined.values().stream().mapToInt(each -> each).sum(),

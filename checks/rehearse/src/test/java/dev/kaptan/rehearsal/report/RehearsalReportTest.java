@@ -81,8 +81,8 @@ class RehearsalReportTest {
         assertThat(accepted.outcome()).isEqualTo(Outcome.SAFE);
         assertThat(RehearsalRenderer.text(accepted))
                 .doesNotContain("rejected")
-                .contains("safe: no findings but 1 warning", "accepts 2 more")
-                .endsWith("examined 7 objects, assumed 1, left out 0");
+                .contains("\nno findings but 1 warning", "accepts 2 more")
+                .endsWith("examined 7 objects, assumed 1, left out 0; no container was run");
         assertThat(RehearsalRenderer.junitXml(accepted)).doesNotContain("<failure");
     }
 

@@ -39,7 +39,7 @@ import java.util.function.Function;
         description = {
             "Find what an upgrade breaks, without a cluster. Installs the old version on a cluster"
                     + " in memory with your helm or kubectl, and upgrades it.",
-            "Exits with 0 if the upgrade is safe, with 2 with findings, and with 1 if a change was"
+            "Exits with 0 without findings, with 2 with findings, and with 1 if a change was"
                     + " left out or cannot be judged."
         },
         footer = {
