@@ -101,13 +101,8 @@ final class RepositoryRehearsal {
         var release = change.latest();
         var own = tools.forRelease(release.target().name(), release.target().namespace());
         var next =
-                change.next() == null
-                        ? release.removal()
-                        : release.source().resolve(own, version.gitVersion());
-        var old =
-                change.old() == null
-                        ? null
-                        : change.old().source().resolve(own, version.gitVersion());
+                change.next() == null ? release.removal() : release.source().resolve(own, version);
+        var old = change.old() == null ? null : change.old().source().resolve(own, version);
         if (next == null
                 || (next instanceof Version.Synced after
                         && objectsOf(after)

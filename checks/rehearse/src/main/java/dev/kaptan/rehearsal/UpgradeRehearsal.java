@@ -156,7 +156,7 @@ public record UpgradeRehearsal(
             throws IOException, InterruptedException {
         var paths = versions.names.stream().map(Path::of).toList();
         var since = versions.since;
-        var version = cluster.releases.getFirst().gitVersion();
+        var version = cluster.releases.getFirst();
         if (since != null && Files.exists(paths.getFirst()) && !Charts.isChart(paths.getFirst())) {
             var path = paths.getFirst().toRealPath();
             var tree = SourceTree.of(path, tools);

@@ -26,6 +26,9 @@ class RehearseGitOpsIT extends RehearseFixture {
             ---
             """;
 
+    private static final String BY_VALUE =
+            CLAIM.formatted("{{ .Values.claim | default `lost` }}", "");
+
     private static final String JOB =
             """
             apiVersion: batch/v1
@@ -248,7 +251,7 @@ class RehearseGitOpsIT extends RehearseFixture {
         commit("repo");
         file("repo/app/app.yaml", app + WEB.formatted(2, ""));
 
-        assertThat(rehearseChanges().orThrow()).contains("safe:");
+        assertThat(rehearseChanges().orThrow()).contains("no findings in");
 
         file("repo/app/values.yaml", "{apiVersion: v1, kind: Secret, metadata: {");
         assertThat(rehearseChanges().exitCode()).isOne();
@@ -293,6 +296,73 @@ class RehearseGitOpsIT extends RehearseFixture {
                 .containsExactly(
                         "changed-secret Secret/login of Application/argocd/chart",
                         "never-ready Deployment/web of Application/argocd/waves");
+    }
+
+    @Test
+    @Tag("nightly")
+    void argoCdCascadesPastPruneFalseAndReadsItsOverridesAndTheClustersKinds() throws IOException {
+        var cascading =
+                APPLICATION.replace(
+                        "namespace: argocd",
+                        "namespace: argocd, finalizers: [resources-finalizer.argocd.argoproj.io]");
+        var staying =
+                APPLICATION.formatted("app", "path: chart")
+                        + APPLICATION.formatted("asks", "path: asks");
+        file("repo/root.yaml", staying + cascading.formatted("gone", "path: gone"));
+        file(
+                "repo/gone/all.yaml",
+                CLAIM.formatted("unpruned", "argocd.argoproj.io/sync-options: Prune=false")
+                        + CLAIM.formatted("kept", "helm.sh/resource-policy: keep"));
+        chart("repo/chart", 1, BY_VALUE);
+        chart(
+                "repo/asks",
+                1,
+                "{{ if .Capabilities.APIVersions.Has `policy/v1/PodDisruptionBudget` }}\n"
+                        + BY_VALUE
+                        + "{{ end }}");
+        commit("repo");
+        file("repo/root.yaml", staying);
+        file(
+                "repo/chart/.argocd-source-app.yaml",
+                "helm: {parameters: [{name: claim, value: other}]}");
+        file("repo/asks/values.yaml", "claim: other");
+
+        assertThat(findings(rehearseChanges()))
+                .containsExactlyInAnyOrder(
+                        "deleted PersistentVolumeClaim/lost of Application/argocd/app",
+                        "deleted PersistentVolumeClaim/lost of Application/argocd/asks",
+                        "deleted PersistentVolumeClaim/unpruned of the removal of"
+                                + " Application/argocd/gone");
+    }
+
+    @Test
+    @Tag("nightly")
+    void fluxReplacesTheDefaultValuesAndEveryUnreadFileIsLeftOut() throws IOException {
+        chart("repo/chart", 1, BY_VALUE);
+        file("repo/chart/values.yaml", "claim: data");
+        file("repo/production.yaml", "replicas: 2");
+        file(
+                "repo/root.yaml",
+                KUSTOMIZATION.formatted("apps", "none") + KUSTOMIZATION.formatted("plain", "own"));
+        file("repo/apps/db.yaml", HELM_RELEASE.formatted("db", OWN_CHART, ""));
+        file("repo/plain/app.yaml", CLAIM.formatted("${CLAIM}", ""));
+        commit("repo");
+        file(
+                "repo/apps/db.yaml",
+                HELM_RELEASE.formatted("db", OWN_CHART + ", valuesFiles: [production.yaml]", ""));
+        file("repo/plain/app.yaml", CLAIM.formatted("${CLAIM}${SUFFIX}", ""));
+        file("repo/.hidden/app.cue", "replicas: 2");
+        file("repo/README.md", "About");
+
+        var result = rehearseChanges();
+
+        assertThat(findings(result))
+                .containsExactly("deleted PersistentVolumeClaim/data of HelmRelease/shop/db");
+        assertThat(result.output())
+                .contains(
+                        "(strict mode): \"SUFFIX\"",
+                        "changed files: .hidden/app.cue\n",
+                        "left out 2");
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.kaptan.rehearsal.gitops;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.patch.MergePatch;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
@@ -11,6 +13,7 @@ import dev.kaptan.rehearsal.tool.Kustomizations;
 import dev.kaptan.rehearsal.tool.ManifestDocuments;
 import dev.kaptan.rehearsal.tool.SourceTree;
 import dev.kaptan.rehearsal.tool.SyncPolicy;
+import dev.kaptan.rehearsal.tool.SyncPolicy.ArgoCd.Removal;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
 import dev.kaptan.service.FileLimit;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -66,13 +70,15 @@ final class ArgoDeclarations {
         var directories = new TreeSet<Path>();
         var files = new TreeSet<Path>();
         var tree = repository.tree();
-        for (var source : sources) {
+        for (var declared : sources) {
             var directory =
-                    source.has("path") && isOwn(source)
-                            ? repository.resolve(Json.text(source, "path"))
+                    declared.has("path") && isOwn(declared)
+                            ? repository.resolve(Json.text(declared, "path"))
                             : null;
+            var source = directory == null ? declared : overridden(declared, tree, directory);
             if (directory != null) {
                 directories.add(directory);
+                files.addAll(overrides(tree, directory));
                 files.addAll(
                         Charts.isChart(directory)
                                 ? Charts.files(tree, directory)
@@ -97,7 +103,9 @@ final class ArgoDeclarations {
         var automated = Json.at(spec, "syncPolicy", "automated");
         var policy =
                 new SyncPolicy.ArgoCd(
-                        !automated.isObject() || automated.path("prune").asBoolean(false),
+                        !automated.isObject() || automated.path("prune").asBoolean(false)
+                                ? Removal.PRUNE
+                                : Removal.NONE,
                         options,
                         spec.path("ignoreDifferences"));
         boolean cascades =
@@ -123,9 +131,36 @@ final class ArgoDeclarations {
                         ? new Version.Synced(
                                 "its removal",
                                 List.of(),
-                                new SyncPolicy.ArgoCd(true, options, Json.array()),
+                                new SyncPolicy.ArgoCd(Removal.CASCADE, options, Json.array()),
                                 null)
                         : null);
+    }
+
+    /**
+     * Returns the files of a source's directory that change its settings, as an image updater
+     * writes them.
+     */
+    private List<Path> overrides(SourceTree tree, Path directory) throws IOException {
+        var found = new ArrayList<Path>();
+        for (var suffix : List.of("", "-" + ObjectRef.of(application).name())) {
+            found.add(tree.resolve(directory, ".argocd-source" + suffix + ".yaml"));
+        }
+        return found.stream().filter(Files::isRegularFile).toList();
+    }
+
+    private JsonNode overridden(JsonNode source, SourceTree tree, Path directory)
+            throws IOException {
+        var merged = source;
+        for (var file : overrides(tree, directory)) {
+            var patch =
+                    (ObjectNode)
+                            Charts.values(FileLimit.MANIFEST.readString(file), tree.nameOf(file));
+            merged =
+                    MergePatch.apply(
+                            merged,
+                            patch.without(Set.of("chart", "path", "repoURL", "targetRevision")));
+        }
+        return merged;
     }
 
     private Map<String, String> fixed() throws IOException {
@@ -174,41 +209,49 @@ final class ArgoDeclarations {
     }
 
     /** Of several sources with the same object, the last one counts. */
-    private Version render(SyncPolicy policy, Tools tools, String kubernetesVersion)
+    private Version render(SyncPolicy policy, Tools tools, KubernetesRelease kubernetesVersion)
             throws IOException, InterruptedException {
         var manifests = new ArrayList<Manifest>();
         Version.Chart first = null;
-        for (var source : sources) {
-            if (source.has("plugin")) {
-                throw new UserException("its source needs a plugin, which is not run");
-            }
-            var url = Json.text(source, "repoURL");
-            var path = Json.text(source, "path");
-            boolean packaged = source.has("chart") || url.startsWith("oci://");
-            if (!packaged && !source.has("path")) {
+        for (var declared : sources) {
+            var url = Json.text(declared, "repoURL");
+            var path = Json.text(declared, "path");
+            boolean packaged = declared.has("chart") || url.startsWith("oci://");
+            if (!packaged && !declared.has("path") && !declared.has("plugin")) {
                 continue;
             }
             var charts = new Charts(tools);
-            var tree = packaged ? null : treeOf(source, path, tools);
+            var tree = packaged ? null : treeOf(declared, path, tools);
             var local =
                     tree == null
                             ? charts.pull(
                                     url.contains("://") ? url : "oci://" + url,
-                                    url.startsWith("oci://") && source.has("path")
+                                    url.startsWith("oci://") && declared.has("path")
                                             ? ""
-                                            : Json.text(source, "chart"),
-                                    Json.text(source, "targetRevision"),
+                                            : Json.text(declared, "chart"),
+                                    Json.text(declared, "targetRevision"),
                                     List.of())
                             : Repository.resolve(tree, path);
+            var source = tree == null ? declared : overridden(declared, tree, local);
+            if (source.has("plugin")) {
+                throw new UserException("its source needs a plugin, which is not run");
+            }
             var own = new ArrayList<Manifest>();
             if (tree == null || Charts.isChart(local)) {
-                var helm = tools.forRelease(releaseName(source), namespace);
+                var helm =
+                        tools.forRelease(
+                                releaseName(source),
+                                Json.at(source, "helm", "namespace").asString(namespace));
                 var chart = chart(source, tree, local, helm);
                 own.addAll(
                         Json.at(source, "helm", "skipCrds").asBoolean(false)
                                 ? List.of()
                                 : chart.crds());
-                own.addAll(helm.render(chart, kubernetesVersion));
+                own.addAll(
+                        helm.render(
+                                withApiVersions(chart, source, kubernetesVersion),
+                                Json.at(source, "helm", "kubeVersion")
+                                        .asString(kubernetesVersion.gitVersion())));
                 first = first == null ? chart : first;
             } else if (Kustomizations.fileOf(local) != null) {
                 own.addAll(
@@ -228,6 +271,16 @@ final class ArgoDeclarations {
             manifests.addAll(own);
         }
         return new Version.Synced(ObjectRef.of(application).name(), manifests, policy, first);
+    }
+
+    /** Argo CD tells Helm each version and kind of the cluster, unless the source lists them. */
+    private Version.Chart withApiVersions(
+            Version.Chart chart, JsonNode source, KubernetesRelease kubernetesVersion) {
+        var listed = Json.strings(Json.at(source, "helm", "apiVersions"));
+        var all = listed.isEmpty() ? repository.apiVersions(kubernetesVersion) : listed;
+        return chart.withValues(
+                Stream.concat(chart.values().stream(), all.stream().map("--api-versions="::concat))
+                        .toList());
     }
 
     /**

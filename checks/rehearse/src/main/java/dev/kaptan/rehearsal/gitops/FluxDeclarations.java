@@ -6,6 +6,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.tool.ChartCopy;
 import dev.kaptan.rehearsal.tool.Charts;
 import dev.kaptan.rehearsal.tool.Kustomizations;
 import dev.kaptan.rehearsal.tool.ManifestDocuments;
@@ -13,6 +14,7 @@ import dev.kaptan.rehearsal.tool.SourceTree;
 import dev.kaptan.rehearsal.tool.SyncPolicy;
 import dev.kaptan.rehearsal.tool.Tools;
 import dev.kaptan.rehearsal.tool.Version;
+import dev.kaptan.service.FileLimit;
 import dev.kaptan.service.Sha256;
 
 import tools.jackson.databind.JsonNode;
@@ -20,27 +22,24 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads Flux's Kustomizations and HelmReleases, by the rules of their controllers. */
 final class FluxDeclarations {
 
-    private static final Pattern VARIABLE =
-            Pattern.compile("(\\$?)\\$\\{([A-Za-z_]\\w*)(:?[-=]|//?)?([^${}]*)}");
     private static final String KUSTOMIZATION_FIELDS =
             "path sourceRef patches images components namePrefix nameSuffix targetNamespace"
                 + " postBuild prune force deletionPolicy decryption interval retryInterval timeout"
@@ -126,6 +125,7 @@ final class FluxDeclarations {
         }
         var variables = variables();
         boolean guessed = !assumed.isEmpty();
+        boolean always = Json.text(spec, "postBuild", "substituteStrategy").equals("Always");
         var policy =
                 new SyncPolicy.Flux(
                         spec.path("prune").asBoolean(false), spec.path("force").asBoolean(false));
@@ -135,11 +135,9 @@ final class FluxDeclarations {
                         ref.kind() + "/" + namespace + "/" + ref.name(),
                         "app",
                         spec.path("targetNamespace").asString("default")),
-                List.of(overlay, policy, variables, path, own ? "" : source.path("spec")),
+                List.of(overlay, policy, variables, always, path, own ? "" : source.path("spec")),
                 own ? Set.of(repository.resolve(path)) : Set.of(),
-                packed != null
-                        ? Kustomizations.inputs(packed, repository.resolve(path), overlay)
-                        : Set.of(),
+                packed != null ? inputs(packed, path, overlay) : Set.of(),
                 assumed,
                 Declaration.fixed(spec, KUSTOMIZATION_FIELDS, own ? identity(spec, source) : null),
                 (tools, version) -> {
@@ -154,7 +152,7 @@ final class FluxDeclarations {
                             ManifestDocuments.split(
                                     Kustomizations.build(tree, directory, overlay, tools))) {
                         boolean literal =
-                                (variables.isEmpty() && !guessed)
+                                (variables.isEmpty() && !guessed && !always)
                                         || text.matches(
                                                 "(?s).*\\n"
                                                     + "    kustomize.toolkit.fluxcd.io/substitute:"
@@ -162,7 +160,10 @@ final class FluxDeclarations {
                         manifests.addAll(
                                 ManifestDocuments.parse(
                                         label,
-                                        literal ? text : substitute(text, variables, guessed)));
+                                        literal
+                                                ? text
+                                                : FluxVariables.substitute(
+                                                        text, variables, guessed)));
                     }
                     return new Version.Synced(label, manifests, policy, null);
                 },
@@ -170,6 +171,18 @@ final class FluxDeclarations {
                         ? null
                         : new Version.Synced(
                                 "its removal", List.of(), new SyncPolicy.Flux(true, false), null));
+    }
+
+    private Set<Path> inputs(SourceTree packed, String path, ObjectNode overlay)
+            throws IOException {
+        var inputs =
+                new TreeSet<>(Kustomizations.inputs(packed, repository.resolve(path), overlay));
+        repository.files().stream()
+                .filter(file ->
+                        file.endsWith(".sourceignore")
+                                && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .forEach(inputs::add);
+        return inputs;
     }
 
     /** A kustomization names its files, so what the source ignores matters only without one. */
@@ -219,36 +232,6 @@ final class FluxDeclarations {
             repository.addSecrets(data.values());
         }
         return data;
-    }
-
-    /**
-     * Replaces {@code ${NAME}}, with a default or a replacement as in Bash.
-     *
-     * @param guess whether an unknown variable gets a value that is made from its name, instead of
-     *     an empty one
-     */
-    static String substitute(String text, Map<String, String> variables, boolean guess) {
-        return VARIABLE.matcher(text)
-                .replaceAll(found -> {
-                    var operator = Objects.requireNonNullElse(found.group(3), "");
-                    var value = variables.getOrDefault(found.group(2), "");
-                    if (!found.group(1).isEmpty()) {
-                        value = found.group().substring(1);
-                    } else if (operator.matches(":?[-=]")) {
-                        value = value.isEmpty() ? found.group(4) : value;
-                    } else if (guess && !variables.containsKey(found.group(2))) {
-                        value = found.group(2).toLowerCase(Locale.ROOT).replace('_', '-');
-                    } else if (operator.startsWith("/")) {
-                        var parts = (found.group(4) + "/").split("/", -1);
-                        value =
-                                operator.equals("//")
-                                        ? value.replace(parts[0], parts[1])
-                                        : value.replaceFirst(
-                                                Pattern.quote(parts[0]),
-                                                Matcher.quoteReplacement(parts[1]));
-                    }
-                    return Matcher.quoteReplacement(value);
-                });
     }
 
     Declaration helmRelease() throws IOException {
@@ -326,12 +309,14 @@ final class FluxDeclarations {
                         local = charts.unpack(local);
                         tree = new SourceTree(local);
                     }
-                    var options = new ArrayList<String>();
-                    for (var each : valuesFiles) {
-                        options.add(
-                                "--values="
-                                        + Repository.resolve(Objects.requireNonNull(tree), each));
+                    if (!valuesFiles.isEmpty()) {
+                        local =
+                                ChartCopy.withDefaults(
+                                        local,
+                                        defaults(Objects.requireNonNull(tree), chart),
+                                        tools);
                     }
+                    var options = new ArrayList<String>();
                     options.add("--values=" + tools.write(List.of(values)));
                     options.addAll(assignments);
                     return withUpgradeSettings(
@@ -343,6 +328,22 @@ final class FluxDeclarations {
                             tools);
                 },
                 new Version.Uninstalled("its removal"));
+    }
+
+    /** Returns the chart's default values: {@code valuesFiles} replace its {@code values.yaml}. */
+    private static JsonNode defaults(SourceTree tree, JsonNode chart) throws IOException {
+        JsonNode merged = Json.object();
+        for (var name : Json.strings(chart.path("valuesFiles"))) {
+            var file = Repository.resolve(tree, name);
+            if (Files.exists(file)) {
+                merged =
+                        Charts.merge(
+                                merged, Charts.values(FileLimit.MANIFEST.readString(file), name));
+            } else if (!chart.path("ignoreMissingValuesFiles").asBoolean(false)) {
+                throw new UserException("the values file %s does not exist".formatted(name));
+            }
+        }
+        return merged;
     }
 
     private static String shortened(String name) {

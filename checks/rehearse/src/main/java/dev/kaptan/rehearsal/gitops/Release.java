@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal.gitops;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.tool.Tools;
@@ -58,7 +59,7 @@ public record Release(
         /**
          * @throws UserException if that fails, or is not supported
          */
-        Version resolve(Tools tools, String kubernetesVersion)
+        Version resolve(Tools tools, KubernetesRelease kubernetesVersion)
                 throws IOException, InterruptedException;
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.rehearsal.gitops;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.judge.ObjectRef;
@@ -50,7 +51,7 @@ final class ReleaseFinder {
 
     private final Repository repository;
     private final Tools tools;
-    private final String kubernetesVersion;
+    private final KubernetesRelease kubernetesVersion;
     private final List<Release> releases = new ArrayList<>();
     private final List<Child> helmReleases = new ArrayList<>();
     private final Set<List<String>> seen = new HashSet<>();
@@ -64,7 +65,7 @@ final class ReleaseFinder {
     /** For the files of each release that does not build, what their own releases then lack. */
     private final Map<Path, String> unbuilt = new HashMap<>();
 
-    ReleaseFinder(Repository repository, Tools tools, String kubernetesVersion)
+    ReleaseFinder(Repository repository, Tools tools, KubernetesRelease kubernetesVersion)
             throws IOException, InterruptedException {
         this.repository = repository;
         this.tools = tools;

@@ -2,7 +2,9 @@ package dev.kaptan.rehearsal.gitops;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.rehearsal.judge.ObjectRef;
@@ -30,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,6 +51,7 @@ final class Repository {
 
     private final SourceTree tree;
     private final List<String> remotes;
+    private final List<Path> files;
     private final Set<String> secrets = new HashSet<>();
     private final Map<Path, String> texts = new TreeMap<>();
     private final Map<Path, List<ObjectNode>> objects = new HashMap<>();
@@ -64,7 +68,11 @@ final class Repository {
             throws IOException, InterruptedException {
         this.tree = tree;
         this.remotes = remotes.stream().map(Repository::normalized).toList();
-        for (var file : list(tools)) {
+        files =
+                list(tools).stream()
+                        .filter(file -> Files.isRegularFile(file) || Files.isSymbolicLink(file))
+                        .toList();
+        for (var file : files) {
             var name = tree.nameOf(file);
             if (CONFIGURATION.matcher(name).matches()
                     && !name.matches("(.*/)?\\..*")
@@ -102,6 +110,32 @@ final class Repository {
 
     SourceTree tree() {
         return tree;
+    }
+
+    /** Returns all files and links, except those that Git ignores. */
+    List<Path> files() {
+        return files;
+    }
+
+    /**
+     * Returns the cluster's APIs as Helm names them: those of the release, and the foreign kinds
+     * that the repository has objects of.
+     */
+    List<String> apiVersions(KubernetesRelease release) {
+        var all = new TreeSet<String>();
+        BuiltInKinds.kinds(release)
+                .all()
+                .forEach(kind ->
+                        all.addAll(
+                                List.of(kind.apiVersion(), kind.apiVersion() + "/" + kind.kind())));
+        texts.keySet().stream()
+                .flatMap(file -> objectsOf(file).stream())
+                .filter(object -> ObjectRef.of(object).isCustom())
+                .forEach(object -> {
+                    var version = Json.text(object, "apiVersion");
+                    all.addAll(List.of(version, version + "/" + Json.text(object, "kind")));
+                });
+        return List.copyOf(all);
     }
 
     /** Returns the files that may configure a cluster, except hidden ones. */

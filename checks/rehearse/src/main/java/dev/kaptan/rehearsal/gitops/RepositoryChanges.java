@@ -1,5 +1,6 @@
 package dev.kaptan.rehearsal.gitops;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.observation.timeline.ObjectFields;
 import dev.kaptan.rehearsal.tool.SourceTree;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +35,10 @@ import java.util.stream.Stream;
  */
 public record RepositoryChanges(
         List<Change> releases, List<String> leftOut, Set<String> provided, Set<String> secrets) {
+
+    /** Prose and pictures configure a cluster only through a release that reads them. */
+    private static final Pattern DOCUMENT =
+            Pattern.compile("(?i).*\\.(md|rst|adoc|pdf|png|jpe?g|gif|svg|webp)");
 
     private static final Pattern HELMFILE =
             Pattern.compile("(.*/)?helmfile[^/]*(/.*)?\\.(ya?ml|gotmpl)");
@@ -101,7 +107,7 @@ public record RepositoryChanges(
             SourceTree newTree,
             Path path,
             Tools tools,
-            String kubernetesVersion)
+            KubernetesRelease kubernetesVersion)
             throws IOException, InterruptedException {
         var remotes =
                 !Files.exists(newTree.root().resolve(".git"))
@@ -136,20 +142,20 @@ public record RepositoryChanges(
         var changes =
                 pair(old, next).stream().filter(each -> concerned.test(each.latest())).toList();
         var unread = new TreeSet<String>();
-        Stream.of(before, after)
-                .forEach(each ->
-                        each.texts().keySet().stream()
-                                .map(each.tree()::nameOf)
-                                .filter(concerns)
-                                .forEach(unread::add));
-        unread.removeIf(name -> {
-            var oldFile = oldTree.root().resolve(name);
-            var newFile = newTree.root().resolve(name);
-            return Objects.equals(before.texts().get(oldFile), after.texts().get(newFile))
-                    || old.reads(oldFile)
-                    || next.reads(newFile)
-                    || (name.endsWith(".json") && after.objectsOf(newFile).isEmpty());
-        });
+        for (var repository : List.of(before, after)) {
+            for (var file : repository.files()) {
+                var name = repository.tree().nameOf(file);
+                var oldFile = oldTree.root().resolve(name);
+                var newFile = newTree.root().resolve(name);
+                if (concerns.test(name)
+                        && !old.reads(oldFile)
+                        && !next.reads(newFile)
+                        && !DOCUMENT.matcher(name).matches()
+                        && !isSame(oldFile, newFile)) {
+                    unread.add(name);
+                }
+            }
+        }
         var generators = next.generators();
         var unsupported =
                 "No HelmRelease, Kustomization or Application reads these changed files%s: "
@@ -174,6 +180,16 @@ public record RepositoryChanges(
                 changes.isEmpty() ? Set.of() : after.providedNames(),
                 Stream.concat(before.secrets().stream(), after.secrets().stream())
                         .collect(Collectors.toSet()));
+    }
+
+    /** Follows no link, because it may lead outside the repository. */
+    private static boolean isSame(Path old, Path next) throws IOException {
+        if (Files.isSymbolicLink(old) && Files.isSymbolicLink(next)) {
+            return Files.readSymbolicLink(old).equals(Files.readSymbolicLink(next));
+        }
+        return Files.isRegularFile(old, LinkOption.NOFOLLOW_LINKS)
+                && Files.isRegularFile(next, LinkOption.NOFOLLOW_LINKS)
+                && Files.mismatch(old, next) < 0;
     }
 
     /** A release that several clusters have is told apart by its scope. */

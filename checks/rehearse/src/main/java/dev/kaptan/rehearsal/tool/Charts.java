@@ -227,13 +227,8 @@ public final class Charts {
         if (added.isEmpty()) {
             return chart;
         }
-        var copy = tools.newPath("chart");
-        var charts = Files.createDirectories(copy.resolve("charts"));
-        for (var entry : entries(chart)) {
-            if (!entry.endsWith("charts")) {
-                Files.createSymbolicLink(copy.resolve(entry.getFileName()), entry);
-            }
-        }
+        var copy = ChartCopy.without("charts", chart, tools);
+        var charts = Files.createDirectory(copy.resolve("charts"));
         for (var entry : entries(chart.resolve("charts"))) {
             if (!added.containsKey(nameOf(entry))) {
                 Files.createSymbolicLink(charts.resolve(entry.getFileName()), entry);

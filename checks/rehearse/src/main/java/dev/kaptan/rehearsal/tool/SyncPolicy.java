@@ -109,7 +109,14 @@ public sealed interface SyncPolicy {
      * @param options its {@code syncOptions}, such as {@code ServerSideApply=true}
      * @param ignored its {@code ignoreDifferences}
      */
-    record ArgoCd(boolean prune, List<String> options, JsonNode ignored) implements SyncPolicy {
+    record ArgoCd(Removal removal, List<String> options, JsonNode ignored) implements SyncPolicy {
+        /** What becomes of the objects that the manifests no longer have. */
+        public enum Removal {
+            NONE,
+            PRUNE,
+            /** The Application itself is deleted, which has other exceptions than pruning. */
+            CASCADE
+        }
 
         public static final String HOOK = "argocd.argoproj.io/hook";
         private static final List<String> PHASES = List.of("PreSync", "Sync", "PostSync");
@@ -205,11 +212,25 @@ public sealed interface SyncPolicy {
         /** Argo CD does not track CRDs. */
         @Override
         public boolean prunes(JsonNode object) {
-            return prune
-                    && hookTypes(object).isEmpty()
-                    && !Json.text(object, "kind").equals(ObjectRef.CRD)
-                    && annotation(object, "argocd.argoproj.io/sync-options").stream()
-                            .noneMatch(each -> each.matches("Prune=(false|confirm)"));
+            return !Json.text(object, "kind").equals(ObjectRef.CRD)
+                    && switch (removal) {
+                        case NONE -> false;
+                        case PRUNE -> hookTypes(object).isEmpty() && allows(object, "Prune");
+                        case CASCADE ->
+                                allows(object, "Delete")
+                                        && !annotation(object, "helm.sh/resource-policy")
+                                                .contains("keep");
+                    };
+        }
+
+        /** The object's own value of the option comes before the Application's. */
+        private boolean allows(JsonNode object, String option) {
+            return Stream.concat(
+                            annotation(object, "argocd.argoproj.io/sync-options").stream(),
+                            options.stream())
+                    .filter(each -> each.startsWith(option + "="))
+                    .limit(1)
+                    .noneMatch(each -> each.endsWith("=false") || each.endsWith("=confirm"));
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.kaptan.rehearsal.tool;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.rehearsal.tool.SyncPolicy.ArgoCd.Removal;
 
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,7 @@ public final class VersionResolver {
                 ? new Version.Synced(
                         label,
                         manifests,
-                        new SyncPolicy.ArgoCd(false, List.of(), Json.array()),
+                        new SyncPolicy.ArgoCd(Removal.NONE, List.of(), Json.array()),
                         null)
                 : new Version.Plain(label, applied, manifests);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.observation.manifest.Manifest;
+import dev.kaptan.rehearsal.tool.SyncPolicy.ArgoCd.Removal;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 
 class SyncPolicyTest {
 
-    private static final SyncPolicy ARGO = new SyncPolicy.ArgoCd(true, List.of(), Json.array());
+    private static final SyncPolicy ARGO =
+            new SyncPolicy.ArgoCd(Removal.PRUNE, List.of(), Json.array());
     private static final SyncPolicy FLUX = new SyncPolicy.Flux(true, false);
 
     private static Manifest manifest(String kind, String name, String annotations) {
@@ -57,6 +59,26 @@ class SyncPolicyTest {
 
         assertThat(ARGO.method(object)).isEqualTo(method);
         assertThat(ARGO.prunes(object)).isEqualTo(pruned);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CASCADE, '', '@sync-options: Prune=false', true",
+        "CASCADE, '', '@hook: PreSync', true",
+        "CASCADE, '', '@sync-options: Delete=false', false",
+        "CASCADE, '', 'helm.sh/resource-policy: keep', false",
+        "CASCADE, Delete=false, 'a: b', false",
+        "PRUNE, '', '@sync-options: Delete=false', true",
+        "PRUNE, '', 'helm.sh/resource-policy: keep', true",
+        "PRUNE, Prune=false, 'a: b', false",
+        "PRUNE, Prune=false, '@sync-options: Prune=true', true"
+    })
+    void argoCdSparesOtherObjectsInACascadeThanInPruning(
+            Removal removal, String option, String annotations, boolean deleted) {
+        var policy = new SyncPolicy.ArgoCd(removal, List.of(option), Json.array());
+
+        assertThat(policy.prunes(manifest("PersistentVolumeClaim", "a", annotations).object()))
+                .isEqualTo(deleted);
     }
 
     @ParameterizedTest
