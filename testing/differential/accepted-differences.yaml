@@ -15,6 +15,7 @@
 - area: Scheduler and controllers
   difference: With `--kubernetes-version 1.34`, the controller manager's `managedFields` of a Deployment or ReplicaSet list `status.terminatingReplicas`, although the field is dropped.
   reason: Version skew. The controllers are those of the newest release, and write the field (KEP-3973, on by default since 1.35).
+  releases: ["1.34"]
   cases: ^scenario
   values: 'f:status\.f:terminatingReplicas: upstream <absent>'
 - area: Custom resources

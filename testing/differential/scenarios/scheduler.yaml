@@ -81,3 +81,13 @@ scenarios:
   - create pvc data: *once
   - create mounter a: *freeOnA
   - create mounter b: *freeOnA
+  waits for a CSI driver that must be installed:
+  - create csidriver $ns.example.com: {spec: {preventPodSchedulingIfMissing: true}}
+  - create pv $ns
+  - create pvc data
+  - create mounter a: *freeOnA
+  nominates the Node while a volume is provisioned:
+  - create storageclass $ns: {volumeBindingMode: WaitForFirstConsumer}
+  - create classpvc data
+  - create mounter a busy=true: *freeOnA
+  - create classpv $ns: {spec: {claimRef: {apiVersion: v1, kind: PersistentVolumeClaim, namespace: $ns, name: data, uid: $uid(pvc/data)}}}

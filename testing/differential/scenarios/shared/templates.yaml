@@ -79,6 +79,7 @@ objects:
   classpvc: {like: pvc, object: {spec: {storageClassName: $ns, selector: null}}}
   storageclass: {type: storage.k8s.io/v1 StorageClass storageclasses, clusterScoped: true, object: {provisioner: $ns.example.com}}
   localclass: {like: storageclass, object: {provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}}
+  csidriver: {type: storage.k8s.io/v1 CSIDriver csidrivers, clusterScoped: true, object: {spec: {attachRequired: false}}}
   priorityclass: {type: scheduling.k8s.io/v1 PriorityClass priorityclasses, clusterScoped: true, object: {value: 100}}
   clusterrole: {type: rbac.authorization.k8s.io/v1 ClusterRole clusterroles, clusterScoped: true}
   aggregate: {like: clusterrole, object: {aggregationRule: {clusterRoleSelectors: [{matchLabels: {part-of: $ns}}]}}}

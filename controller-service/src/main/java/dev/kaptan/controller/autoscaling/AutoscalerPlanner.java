@@ -228,7 +228,7 @@ final class AutoscalerPlanner {
                     true,
                     SCALED_TO_ZERO,
                     "the HPA controller scaled the workload to zero");
-        } else if (scaledToZero) {
+        } else {
             setCondition(
                     SCALED_TO_ZERO,
                     false,

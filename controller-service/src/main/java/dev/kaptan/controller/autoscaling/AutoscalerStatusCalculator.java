@@ -1,5 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.client.meta.ApiTimestamps;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -50,6 +52,20 @@ final class AutoscalerStatusCalculator {
                 .edit()
                 .withConditions(conditions(autoscaler, conditions, now))
                 .build();
+    }
+
+    /** Returns a status without what the release's controller does not report. */
+    static HorizontalPodAutoscalerStatus of(
+            KubernetesRelease release, HorizontalPodAutoscalerStatus status) {
+        var reported = status.edit();
+        if (!release.enables(FeatureGate.HPA_GENERATION)) {
+            reported.withObservedGeneration(null);
+        }
+        if (!release.enables(FeatureGate.HPA_SCALE_TO_ZERO)) {
+            reported.removeMatchingFromConditions(
+                    each -> AutoscalerPlanner.SCALED_TO_ZERO.equals(each.getType()));
+        }
+        return reported.build();
     }
 
     static boolean isScaledToZero(HorizontalPodAutoscaler autoscaler) {

@@ -1,6 +1,7 @@
 package dev.kaptan.controller.autoscaling;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.ReleaseMessages;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.client.cache.InformerEventHandler;
 import dev.kaptan.client.cache.Store;
@@ -164,8 +165,10 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
             return reconcileAutoscaler(autoscaler, scale, target);
         }
         var why =
-                "pods by selector %s are controlled by multiple HPAs: [%s]"
-                        .formatted(target.selector(), String.join(" ", names));
+                ReleaseMessages.of(
+                        context.release().get(),
+                        "pods by selector %s are controlled by more than one HPA (e.g. [%s])"
+                                .formatted(target.selector(), String.join(" ", names)));
         return reportInactive(
                 autoscaler,
                 scale,
@@ -189,6 +192,7 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
                         context.clock().instant());
         status.setCurrentReplicas(Objects.requireNonNullElse(scale.getSpec().getReplicas(), 0));
         status.setCurrentMetrics(List.of());
+        status.setObservedGeneration(autoscaler.getMetadata().getGeneration());
         write(autoscaler, status);
         return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
@@ -228,9 +232,8 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
             rescale(autoscaler, scale, decision);
         }
         histories.put(uid, decision.history());
-        write(
-                autoscaler,
-                AutoscalerStatusCalculator.after(autoscaler, target.replicas(), decision, now));
+        var status = AutoscalerStatusCalculator.after(autoscaler, target.replicas(), decision, now);
+        write(autoscaler, status);
         return ReconcileResult.requeueAfter(SYNC_PERIOD);
     }
 
@@ -266,8 +269,9 @@ public final class HorizontalPodAutoscalerController implements ControlLoop {
         context.events().normal(autoscaler, "SuccessfulRescale", text);
     }
 
-    private void write(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatus status)
+    private void write(HorizontalPodAutoscaler autoscaler, HorizontalPodAutoscalerStatus computed)
             throws InterruptedException {
+        var status = AutoscalerStatusCalculator.of(context.release().get(), computed);
         if (!status.equals(autoscaler.getStatus())) {
             var meta = autoscaler.getMetadata();
             var patch = (ObjectNode) Json.parse(client.json(Map.of("status", status)));

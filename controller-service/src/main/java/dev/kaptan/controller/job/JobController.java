@@ -143,7 +143,8 @@ public final class JobController implements ControlLoop {
                         syncRecord.releasedButCached(owned),
                         settled,
                         context.clock().instant());
-        var result = new JobSync(state, syncRecord.backoff(), writes).sync();
+        var result =
+                new JobSync(state, syncRecord.backoff(), writes, context.release().get()).sync();
         syncRecords.put(key, syncRecord.after(result));
         if (result.failure() != null) {
             throw result.failure();

@@ -1,5 +1,7 @@
 package dev.kaptan.controller.job;
 
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.ownership.PodWriteResult;
@@ -23,6 +25,7 @@ import java.util.function.Consumer;
  */
 final class JobSync {
     private final JobWriter writes;
+    private final KubernetesRelease release;
     private JobSnapshot state;
     private JobStatus stored;
     private JobBackoffRecord backoff;
@@ -35,7 +38,12 @@ final class JobSync {
      *
      * @param backoff the backoff record from the previous sync's {@link Result}
      */
-    JobSync(JobSnapshot state, JobBackoffRecord backoff, JobWriter writes) {
+    JobSync(
+            JobSnapshot state,
+            JobBackoffRecord backoff,
+            JobWriter writes,
+            KubernetesRelease release) {
+        this.release = release;
         this.state = state;
         stored = state.status();
         this.backoff = backoff;
@@ -148,6 +156,9 @@ final class JobSync {
             status.setConditions(after);
             if (!suspend) {
                 status.setStartTime(now);
+            } else if (release.enables(
+                    FeatureGate.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS)) {
+                status.setStartTime(null);
             }
         });
         requeueWithin(JobOutcome.untilDeadline(state));

@@ -92,10 +92,7 @@ public final class NodeLifecycleController implements ControlLoop {
             return ReconcileResult.done();
         }
         boolean monitored = !simulated.test(name);
-        var left =
-                monitored
-                        ? Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace))
-                        : Duration.ZERO;
+        var left = monitored ? graceLeft(node) : Duration.ZERO;
         var current = left.isPositive() || !monitored ? node : markUnknown(node);
         var decision = evictionQueue.decide(current, nodes.store().list(), now());
         updateTaintsAndLabels(current, decision.evicts());
@@ -105,6 +102,24 @@ public final class NodeLifecycleController implements ControlLoop {
         }
         boolean sooner = left.isPositive() && left.compareTo(decision.requeueAfter()) < 0;
         return ReconcileResult.requeueAfter(sooner ? left : decision.requeueAfter());
+    }
+
+    /** Reads the Lease before it gives a Node up, because the informer cache may be behind. */
+    private Duration graceLeft(Node node) {
+        var name = node.getMetadata().getName();
+        if (!heartbeats.lastSeen(name, now()).plus(grace).isAfter(now())
+                && UnknownNodeConditions.unknown(node, timestamp()) != null) {
+            var lease =
+                    context.client()
+                            .leases()
+                            .inNamespace(NodeHeartbeatTracker.LEASES)
+                            .withName(name)
+                            .get();
+            if (lease != null) {
+                heartbeats.observeLease(lease, now());
+            }
+        }
+        return Duration.between(now(), heartbeats.lastSeen(name, now()).plus(grace));
     }
 
     private Node markUnknown(Node node) {

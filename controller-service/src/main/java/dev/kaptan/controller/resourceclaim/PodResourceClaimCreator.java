@@ -153,7 +153,7 @@ final class PodResourceClaimCreator {
             return null;
         }
         try {
-            var claim = ResourceClaimFactory.of(pod, entry, template);
+            var claim = ResourceClaimFactory.of(pod, entry, template, context.release().get());
             return context.client().resource(claim).create().getMetadata().getName();
         } catch (KubernetesClientException rejected) {
             fail(pod, entry, "create ResourceClaim : " + FailureMessage.of(rejected));

@@ -1,5 +1,6 @@
 package dev.kaptan.controller.resourceclaim;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.client.meta.OwnerReferences;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -31,18 +32,23 @@ final class ResourceClaimFactory {
      * Builds the claim for an entry of the Pod's {@code spec.resourceClaims}, with a generated
      * name.
      */
-    static ResourceClaim of(Pod pod, String entry, ResourceClaimTemplate template) {
+    static ResourceClaim of(
+            Pod pod, String entry, ResourceClaimTemplate template, KubernetesRelease release) {
         @Nullable ObjectMeta meta = template.getSpec().getMetadata();
         var annotations = new HashMap<String, String>();
         if (meta != null && meta.getAnnotations() != null) {
             annotations.putAll(meta.getAnnotations());
         }
         annotations.put(POD_CLAIM_NAME_ANNOTATION, entry);
+        var owner = OwnerReferences.controllerReference(pod);
+        if (release.isAtLeast(KubernetesRelease.V1_35)) {
+            owner.setBlockOwnerDeletion(null);
+        }
         return new ResourceClaimBuilder()
                 .withNewMetadata()
                 .withNamespace(pod.getMetadata().getNamespace())
                 .withGenerateName(baseName(pod.getMetadata().getName(), entry))
-                .withOwnerReferences(OwnerReferences.controllerReference(pod))
+                .withOwnerReferences(owner)
                 .withAnnotations(annotations)
                 .withLabels(meta == null || meta.getLabels() == null ? Map.of() : meta.getLabels())
                 .endMetadata()

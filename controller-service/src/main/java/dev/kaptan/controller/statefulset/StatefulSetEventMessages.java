@@ -1,6 +1,6 @@
 package dev.kaptan.controller.statefulset;
 
-import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.ReleaseMessages;
 import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.controller.ownership.PodEventMessages;
 
@@ -16,11 +16,9 @@ final class StatefulSetEventMessages implements PodEventMessages {
         this.release = release;
     }
 
-    /** Returns a message as the release words it: before 1.35, its verb is in lower case. */
+    /** Returns a message as the release words it. */
     String worded(String message) {
-        return release.get().isAtLeast(KubernetesRelease.V1_35)
-                ? message
-                : Character.toLowerCase(message.charAt(0)) + message.substring(1);
+        return ReleaseMessages.of(release.get(), message);
     }
 
     private String text(String verb, HasMetadata owner, String pod) {

@@ -119,8 +119,8 @@ class HorizontalPodAutoscalerControllerTest {
         autoscaled("canary", "app: web, track: canary", 20);
         awaitCondition(
                 "web",
-                "AmbiguousSelector: pods by selector app=web are controlled by multiple HPAs:"
-                        + " [default/canary default/web]");
+                "AmbiguousSelector: pods by selector app=web are controlled by more than one HPA"
+                        + " (e.g. [default/canary default/web])");
         awaitCondition("canary", "AmbiguousSelector");
         assertThat(replicas("canary")).isBetween(2, 10);
         awaitCondition("other", "ValidMetricFound");

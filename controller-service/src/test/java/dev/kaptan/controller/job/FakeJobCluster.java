@@ -1,5 +1,6 @@
 package dev.kaptan.controller.job;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.ownership.PodWriteResult;
@@ -78,7 +79,7 @@ final class FakeJobCluster implements JobWriter {
     private JobSync.Result sync() throws InterruptedException {
         writes = 0;
         var state = new JobSnapshot(job, pods(), released, true, now);
-        var result = new JobSync(state, streak, this).sync();
+        var result = new JobSync(state, streak, this, KubernetesRelease.DEFAULT).sync();
         streak = result.backoff();
         return result;
     }

@@ -63,6 +63,17 @@ class NodeLifecycleFailoverTest {
         cluster.eventually("a Node that is lost", this::readiness, "Unknown"::equals);
     }
 
+    /** The tracker's last renewal stands for an informer cache that has missed the next one. */
+    @Test
+    void aLeaseThatTheCacheHasMissedKeepsItsNodeReady() {
+        listLease();
+        heartbeats.observeLease("n", "earlier", RENEWED.minus(GRACE));
+        listNode();
+
+        cluster.eventually("the stored Lease", this::lastSeen, LEADS::equals);
+        assertThat(readiness()).isEqualTo("True");
+    }
+
     /** Its status updates have not been watched since this process was last the leader. */
     @Test
     void aNodeWithoutALeaseGetsAFullGracePeriod() {

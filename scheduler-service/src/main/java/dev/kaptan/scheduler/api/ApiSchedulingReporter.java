@@ -1,5 +1,8 @@
 package dev.kaptan.scheduler.api;
 
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.ReleaseMessages;
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.plugin.controller.EventType;
@@ -10,6 +13,7 @@ import dev.kaptan.scheduler.model.PodId;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +34,7 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ApiSchedulingReporter.class);
 
     private final KubernetesClient client;
+    private final ServerRelease release;
     private final RawApiRequestSender requests;
     private final EventRecorder events;
     private final InstantSource clock;
@@ -38,7 +43,11 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
     private final AtomicBoolean forbiddenLogged = new AtomicBoolean();
 
     public ApiSchedulingReporter(
-            KubernetesClient client, EventRecorder events, InstantSource clock) {
+            KubernetesClient client,
+            ServerRelease release,
+            EventRecorder events,
+            InstantSource clock) {
+        this.release = release;
         this.client = client;
         this.requests = new RawApiRequestSender(client);
         this.events = events;
@@ -53,13 +62,32 @@ public final class ApiSchedulingReporter implements SchedulingReporter {
     }
 
     @Override
+    public void nominate(CachedPod pod, @Nullable String nodeName) {
+        try {
+            if (release.get().enables(FeatureGate.NOMINATED_NODE_NAME_FOR_EXPECTATION)) {
+                patch(pod.id(), Map.of("nominatedNodeName", nodeName == null ? "" : nodeName));
+            }
+        } catch (ApiRequestException | KubernetesClientException rejected) {
+            LOG.debug("failed to nominate a Node for {}: {}", pod.id(), rejected.getMessage());
+        }
+    }
+
+    @Override
     public void unschedulable(CachedPod pod, String message, @Nullable String nominatedNode) {
         report(pod, "Unschedulable", message, nominatedNode);
     }
 
     @Override
     public void failed(CachedPod pod, String message) {
-        report(pod, "SchedulerError", message, null);
+        report(pod, "SchedulerError", worded(message), null);
+    }
+
+    private String worded(String message) {
+        try {
+            return ReleaseMessages.of(release.get(), message);
+        } catch (KubernetesClientException unreachable) {
+            return message;
+        }
     }
 
     private void report(

@@ -6,6 +6,7 @@ import dev.kaptan.helpers.time.Backoff;
 import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.plugin.scheduler.PodInfo;
 import dev.kaptan.plugin.scheduler.ReservePlugin;
+import dev.kaptan.scheduler.loop.SlowReservation;
 import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
 import dev.kaptan.scheduler.volume.VolumeLookup;
@@ -80,7 +81,12 @@ public final class ApiVolumeBinder implements ReservePlugin {
         var pod = CachedPod.of(info);
         return pod.rules().claims().isEmpty()
                 ? null
-                : new Reservation() {
+                : new SlowReservation() {
+                    @Override
+                    public boolean willWait() {
+                        return !demand(pod).delayed().isEmpty();
+                    }
+
                     @Override
                     public void preBind() {
                         bind(pod, nodeName);

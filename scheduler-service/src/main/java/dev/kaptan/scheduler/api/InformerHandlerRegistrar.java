@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaintRule;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.CSIStorageCapacity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
@@ -39,6 +40,7 @@ public final class InformerHandlerRegistrar {
                         PersistentVolume.class,
                         StorageClass.class,
                         CSINode.class,
+                        CSIDriver.class,
                         CSIStorageCapacity.class,
                         VolumeAttachment.class)) {
             informers

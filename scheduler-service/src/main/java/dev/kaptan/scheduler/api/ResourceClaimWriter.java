@@ -127,11 +127,12 @@ public final class ResourceClaimWriter {
     }
 
     /**
-     * Undoes {@link #write}: removes the Pod from {@code reservedFor}, and clears a new allocation
-     * that no other Pod uses.
+     * Undoes {@link #write}: removes the Pod from {@code reservedFor}.
+     *
+     * @param deallocate whether to clear the allocation too, if no other Pod uses it
      */
-    void withdraw(ClaimAllocation written, String podUid) {
-        var current = get(written.claim());
+    void withdraw(ResourceClaim written, String podUid, boolean deallocate) {
+        var current = get(written);
         if (current != null && ClaimReservations.contains(current, podUid)) {
             var released =
                     retryOnConflict(
@@ -142,9 +143,7 @@ public final class ResourceClaimWriter {
                                                 .filter(user -> !podUid.equals(user.getUid()))
                                                 .toList();
                                 return patches.release(
-                                        claim,
-                                        others,
-                                        others.isEmpty() && written.allocation() != null);
+                                        claim, others, others.isEmpty() && deallocate);
                             });
         }
     }

@@ -3,6 +3,7 @@ package dev.kaptan.scheduler.device;
 import dev.kaptan.client.cache.InformerEventHandler;
 
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -31,20 +33,23 @@ final class AllocatedDeviceTracker implements InformerEventHandler<ResourceClaim
     private final Set<DeviceId> heldDevices = new HashSet<>();
 
     /**
-     * Returns the devices of an allocation, except those with admin access, which other claims may
-     * also use.
+     * Returns the devices of an allocation, except shares and those with admin access, which other
+     * claims may also use.
      */
     static Set<DeviceId> exclusiveDevices(@Nullable AllocationResult allocation) {
         var devices = new HashSet<DeviceId>();
-        if (allocation != null && allocation.getDevices() != null) {
-            for (var result : allocation.getDevices().getResults()) {
-                if (!Boolean.TRUE.equals(result.getAdminAccess())) {
-                    devices.add(
-                            new DeviceId(result.getDriver(), result.getPool(), result.getDevice()));
-                }
+        for (var result : results(allocation)) {
+            if (!Boolean.TRUE.equals(result.getAdminAccess()) && result.getShareID() == null) {
+                devices.add(new DeviceId(result.getDriver(), result.getPool(), result.getDevice()));
             }
         }
         return devices;
+    }
+
+    static List<DeviceRequestAllocationResult> results(@Nullable AllocationResult allocation) {
+        return allocation == null || allocation.getDevices() == null
+                ? List.of()
+                : allocation.getDevices().getResults();
     }
 
     static @Nullable AllocationResult allocation(ResourceClaim claim) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorBuilder;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResultBuilder;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationConfiguration;
@@ -16,11 +17,13 @@ import io.fabric8.kubernetes.api.model.resource.v1.OpaqueDeviceConfiguration;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 /** Builds a ResourceClaim's {@code status.allocation} from the selected devices. */
 final class AllocationResultFactory {
@@ -32,22 +35,36 @@ final class AllocationResultFactory {
         return new AllocationResultBuilder()
                 .withNodeSelector(nodeSelector(choices, nodeName))
                 .withNewDevices()
-                .withResults(choices.stream().map(AllocationResultFactory::result).toList())
+                .withResults(choices.stream().map(choice -> result(claim, choice)).toList())
                 .withConfig(configurations(claim, choices))
                 .endDevices()
                 .build();
     }
 
-    private static DeviceRequestAllocationResult result(DeviceChoice choice) {
+    private static DeviceRequestAllocationResult result(
+            UnallocatedClaim claim, DeviceChoice choice) {
         var id = choice.device().id();
-        return new DeviceRequestAllocationResultBuilder()
-                .withRequest(choice.requestedDevices().name())
-                .withDriver(id.driver())
-                .withPool(id.pool())
-                .withDevice(id.device())
-                .withAdminAccess(choice.requestedDevices().admin() ? Boolean.TRUE : null)
-                .withTolerations(choice.requestedDevices().tolerations())
-                .build();
+        var result =
+                new DeviceRequestAllocationResultBuilder()
+                        .withRequest(choice.requestedDevices().name())
+                        .withDriver(id.driver())
+                        .withPool(id.pool())
+                        .withDevice(id.device())
+                        .withAdminAccess(choice.requestedDevices().admin() ? Boolean.TRUE : null)
+                        .withTolerations(choice.requestedDevices().tolerations())
+                        .withBindingConditions(choice.device().bindingConditions())
+                        .withBindingFailureConditions(choice.device().bindingFailureConditions());
+        var share = choice.share();
+        if (share != null) {
+            // A request gets at most one share of a device.
+            String identity =
+                    claim.claim().getMetadata().getUid() + "/" + result.getRequest() + "/" + id;
+            result.withShareID(
+                    UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString());
+            share.forEach((name, amount) ->
+                    result.addToConsumedCapacity(name, new Quantity(amount.toString())));
+        }
+        return result.build();
     }
 
     /**
@@ -124,7 +141,7 @@ final class AllocationResultFactory {
         var expressions = new LinkedHashSet<NodeSelectorRequirement>();
         for (DeviceChoice choice : choices) {
             NodeSelector selector = choice.device().nodeSelector();
-            if (choice.device().nodeName() != null
+            if (choice.device().bindsToNode()
                     || (selector != null && selector.getNodeSelectorTerms().size() > 1)) {
                 return new NodeSelectorBuilder()
                         .addNewNodeSelectorTerm()

@@ -11,7 +11,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Computes allocations for one Pod's ResourceClaims, one Node at a time. Has no side effects and is
@@ -23,7 +22,7 @@ final class DeviceAllocator {
 
     private final List<UnallocatedClaim> claims;
     private final DeviceInventory inventory;
-    private final Predicate<DeviceId> taken;
+    private final DeviceUsage usage;
     private final DeviceSelectorEvaluator selectors;
     private final DeviceSearchBudget searchBudget = new DeviceSearchBudget();
     private final Map<NodeDescription, Optional<String>> failureReasons = new IdentityHashMap<>();
@@ -31,16 +30,16 @@ final class DeviceAllocator {
     /**
      * Creates an allocator for a Pod's claims.
      *
-     * @param taken tests whether a device is already allocated
+     * @param usage what is already allocated
      */
     DeviceAllocator(
             List<UnallocatedClaim> claims,
             DeviceInventory inventory,
-            Predicate<DeviceId> taken,
+            DeviceUsage usage,
             DeviceSelectorEvaluator selectors) {
         this.claims = List.copyOf(claims);
         this.inventory = inventory;
-        this.taken = taken;
+        this.usage = usage;
         this.selectors = selectors;
     }
 
@@ -78,7 +77,7 @@ final class DeviceAllocator {
     private List<List<DeviceSearch.DeviceChoice>> choose(NodeDescription node) {
         searchBudget.nextNode();
         var choices =
-                new DeviceSearch(claims, inventory.on(node), taken, selectors, searchBudget).run();
+                new DeviceSearch(claims, inventory.on(node), usage, selectors, searchBudget).run();
         if (choices.size() < claims.size()) {
             throw new DeviceAllocationException(CANNOT_ALLOCATE);
         }

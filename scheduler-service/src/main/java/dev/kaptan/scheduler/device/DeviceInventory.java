@@ -165,6 +165,8 @@ final class DeviceInventory {
     List<PooledDevice> on(NodeDescription node) {
         var devices = new ArrayList<>(byNode.getOrDefault(node.name(), List.of()));
         multiNodeDevices.stream().filter(device -> device.isOn(node)).forEach(devices::add);
+        // A device that is ready at once is preferred.
+        devices.sort(Comparator.comparing(device -> !device.bindingConditions().isEmpty()));
         return devices;
     }
 }

@@ -4,11 +4,15 @@ import dev.kaptan.api.model.quantity.Quantity;
 
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceConstraint;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Backtracking search for devices on one Node that satisfy all requests of all claims. Returns the
@@ -26,11 +30,19 @@ final class DeviceSearch {
     private static final int COMPARISONS_PER_STEP = 8;
 
     /** A device chosen for a request. */
-    record DeviceChoice(ParsedDeviceRequest requestedDevices, PooledDevice device) {}
+    record DeviceChoice(ParsedDeviceRequest requestedDevices, PooledDevice device) {
+
+        /**
+         * Returns the capacities that it consumes, or null if it is no share or not a valid one.
+         */
+        @Nullable Map<String, Quantity> share() {
+            return device.isShareable() ? device.share(requestedDevices.capacity()) : null;
+        }
+    }
 
     private final List<UnallocatedClaim> claims;
     private final List<PooledDevice> devices;
-    private final Predicate<DeviceId> taken;
+    private final DeviceUsage usage;
     private final DeviceSelectorEvaluator selectors;
     private final DeviceSearchBudget searchBudget;
     private final List<List<DeviceChoice>> chosen = new ArrayList<>();
@@ -46,17 +58,17 @@ final class DeviceSearch {
      * Creates a search on one Node.
      *
      * @param devices the devices that the Node can access
-     * @param taken tests whether a device is already allocated
+     * @param usage what is already allocated
      */
     DeviceSearch(
             List<UnallocatedClaim> claims,
             List<PooledDevice> devices,
-            Predicate<DeviceId> taken,
+            DeviceUsage usage,
             DeviceSelectorEvaluator selectors,
             DeviceSearchBudget searchBudget) {
         this.claims = claims;
         this.devices = devices;
-        this.taken = taken;
+        this.usage = usage;
         this.selectors = selectors;
         this.searchBudget = searchBudget;
         claims.forEach(claim -> chosen.add(new ArrayList<>()));
@@ -116,7 +128,9 @@ final class DeviceSearch {
                                 .map(DeviceConstraint::getRequests)
                                 .allMatch(each ->
                                         before.isAmong(each) == requestedDevices.isAmong(each));
-        return alike ? devices.indexOf(chosen.get(claim).getLast().device()) + 1 : 0;
+        return alike && devices.stream().noneMatch(PooledDevice::isShareable)
+                ? devices.indexOf(chosen.get(claim).getLast().device()) + 1
+                : 0;
     }
 
     /** Chooses the missing devices of a request by backtracking, trying each combination once. */
@@ -198,7 +212,36 @@ final class DeviceSearch {
         if (requestedDevices.admin()) {
             return !has(chosen.get(claim), device);
         }
-        return !taken.test(device.id()) && chosen.stream().noneMatch(own -> has(own, device));
+        return device.isShareable()
+                ? !usage.taken().test(device.id())
+                        && hasCapacityLeft(new DeviceChoice(requestedDevices, device))
+                : !isInUse(device);
+    }
+
+    private boolean isInUse(PooledDevice device) {
+        return usage.isInUse(device.id()) || chosen.stream().anyMatch(own -> has(own, device));
+    }
+
+    private boolean hasCapacityLeft(DeviceChoice choice) {
+        var share = choice.share();
+        if (share == null) {
+            return false;
+        }
+        var total = new HashMap<>(share);
+        var others =
+                chosen.stream()
+                        .flatMap(List::stream)
+                        .filter(other ->
+                                other.device() == choice.device()
+                                        && !other.requestedDevices().admin())
+                        .map(DeviceChoice::share);
+        Stream.concat(others, Stream.ofNullable(usage.shared().apply(choice.device().id())))
+                .filter(Objects::nonNull)
+                .forEach(amounts ->
+                        amounts.forEach((name, amount) ->
+                                total.computeIfPresent(name, (same, sum) -> sum.plus(amount))));
+        return total.entrySet().stream()
+                .allMatch(each -> choice.device().hasCapacity(each.getKey(), each.getValue()));
     }
 
     private static boolean has(List<DeviceChoice> choices, PooledDevice device) {
@@ -212,10 +255,12 @@ final class DeviceSearch {
 
     /** Returns whether the pool's remaining counters cover the device's consumption. */
     private boolean isWithinCounters(PooledDevice device) {
-        if (device.consumed().isEmpty()) {
-            return true;
+        if (device.consumed().isEmpty() || (device.isShareable() && isInUse(device))) {
+            return true; // only the first share consumes counters
         }
-        var left = counters.computeIfAbsent(device.pool(), pool -> pool.remainingCounters(taken));
+        var left =
+                counters.computeIfAbsent(
+                        device.pool(), pool -> pool.remainingCounters(usage::isInUse));
         return device.consumed().entrySet().stream()
                 .allMatch(each ->
                         left.getOrDefault(each.getKey(), Quantity.ZERO)
@@ -230,7 +275,10 @@ final class DeviceSearch {
                 .flatMap(List::stream)
                 .filter(choice ->
                         !choice.requestedDevices().admin() && choice.device().pool() == pool)
-                .map(choice -> choice.device().consumed().getOrDefault(counter, Quantity.ZERO))
+                .map(DeviceChoice::device)
+                .distinct()
+                .filter(device -> !usage.isInUse(device.id()))
+                .map(device -> device.consumed().getOrDefault(counter, Quantity.ZERO))
                 .reduce(Quantity.ZERO, Quantity::plus);
     }
 
@@ -241,8 +289,7 @@ final class DeviceSearch {
         Boolean known = responses.get(device);
         if (known == null) {
             known =
-                    !device.hasBindingConditions()
-                            && selectors.select(
+                    selectors.select(
                                     device,
                                     claims.get(claim).classOf(requestedDevices),
                                     requestedDevices,

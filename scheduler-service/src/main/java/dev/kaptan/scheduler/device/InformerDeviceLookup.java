@@ -40,6 +40,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
     private final Store<DeviceTaintRule> taintRules;
     private final ExtendedResourceLookup extendedResources;
     private final AllocatedDeviceTracker allocatedDevices = new AllocatedDeviceTracker();
+    private final SharedCapacityTracker shares = new SharedCapacityTracker();
     private final DeviceSelectorEvaluator selectors = new DeviceSelectorEvaluator();
 
     /** Counts ResourceSlice and DeviceTaintRule changes, to detect a stale inventory. */
@@ -56,7 +57,8 @@ public final class InformerDeviceLookup implements DeviceLookup {
      *     resources
      */
     public InformerDeviceLookup(SharedInformers informers, BooleanSupplier hasExtendedResources) {
-        claims = informers.of(ResourceClaim.class).handle(allocatedDevices).store();
+        // The shares come first, because a hold is released once the other has seen the claim.
+        claims = informers.of(ResourceClaim.class).handle(shares).handle(allocatedDevices).store();
         slices =
                 informers
                         .of(ResourceSlice.class)
@@ -169,7 +171,7 @@ public final class InformerDeviceLookup implements DeviceLookup {
         return new DeviceAllocator(
                 requested,
                 requested.isEmpty() ? DeviceInventory.EMPTY : current(),
-                allocatedDevices::isTaken,
+                new DeviceUsage(allocatedDevices::isTaken, shares::consumed),
                 selectors);
     }
 
@@ -248,7 +250,15 @@ public final class InformerDeviceLookup implements DeviceLookup {
                             AllocatedDeviceTracker.exclusiveDevices(result));
                 }
             }
-            return allocatedDevices.hold(devices) ? allocations : null;
+            if (!allocatedDevices.hold(devices)) {
+                return null;
+            }
+            for (ClaimAllocation each : allocations) {
+                if (each.allocation() != null) {
+                    shares.hold(each.claim().getMetadata().getUid(), each.allocation());
+                }
+            }
+            return allocations;
         } catch (DeviceAllocationException allocationException) {
             return null;
         }
@@ -260,6 +270,15 @@ public final class InformerDeviceLookup implements DeviceLookup {
      */
     public void release(ResourceClaim claim) {
         allocatedDevices.release(claim.getMetadata().getUid());
+        shares.release(claim.getMetadata().getUid());
+    }
+
+    /** Returns the cached state of a claim, or null if it has been deleted. */
+    public @Nullable ResourceClaim current(ResourceClaim claim) {
+        var found = claims.get(claim.getMetadata().getNamespace(), claim.getMetadata().getName());
+        return found != null && found.getMetadata().getUid().equals(claim.getMetadata().getUid())
+                ? found
+                : null;
     }
 
     /** Returns whether the informer cache has the written version of the claim or a later one. */

@@ -69,10 +69,6 @@ final class PooledDevice {
         return pool;
     }
 
-    @Nullable String nodeName() {
-        return nodeName;
-    }
-
     @Nullable NodeSelector nodeSelector() {
         return nodeSelector;
     }
@@ -87,9 +83,42 @@ final class PooledDevice {
         return apiDevice.getTaints();
     }
 
-    /** Returns whether the device has binding conditions, which this scheduler does not support. */
-    boolean hasBindingConditions() {
-        return !apiDevice.getBindingConditions().isEmpty();
+    List<String> bindingConditions() {
+        return apiDevice.getBindingConditions();
+    }
+
+    List<String> bindingFailureConditions() {
+        return apiDevice.getBindingFailureConditions();
+    }
+
+    /**
+     * Returns whether an allocation of the device is usable only on the Node that it was made for.
+     */
+    boolean bindsToNode() {
+        return nodeName != null || Boolean.TRUE.equals(apiDevice.getBindsToNode());
+    }
+
+    boolean isShareable() {
+        return Boolean.TRUE.equals(apiDevice.getAllowMultipleAllocations());
+    }
+
+    /**
+     * Returns how much of each capacity a share consumes, or null if a policy forbids the request.
+     */
+    @Nullable Map<String, Quantity> share(Map<String, Quantity> requested) {
+        var share = new HashMap<String, Quantity>();
+        for (var capacity : apiDevice.getCapacity().entrySet()) {
+            String name = capacity.getKey();
+            Quantity amount =
+                    CapacityPolicy.consumption(
+                            capacity.getValue(),
+                            requested.getOrDefault(name, requested.get(id.driver() + "/" + name)));
+            if (amount == null) {
+                return null;
+            }
+            share.put(name, amount);
+        }
+        return share;
     }
 
     /** Returns its consumption of the pool's counters, keyed by {@code SET/COUNTER}. */
@@ -158,10 +187,7 @@ final class PooledDevice {
 
     private CelDeviceVariable selectable() {
         if (selectable == null) {
-            var created =
-                    new CelDeviceVariable(
-                            id.driver(),
-                            Boolean.TRUE.equals(apiDevice.getAllowMultipleAllocations()));
+            var created = new CelDeviceVariable(id.driver(), isShareable());
             if (apiDevice.getAttributes() != null) {
                 apiDevice
                         .getAttributes()

@@ -39,6 +39,7 @@ final class BindingAttempt {
     private final String nodeName;
     private final List<Held> held = new ArrayList<>();
     private final List<PendingPermit> permits = new ArrayList<>();
+    private boolean nominated;
 
     BindingAttempt(CachedPod pod, String nodeName) {
         this.pod = pod;
@@ -69,6 +70,25 @@ final class BindingAttempt {
     /** Returns whether the Pod can be bound without waiting for a permit or a reservation. */
     boolean isReady() {
         return held.isEmpty() && permits.isEmpty();
+    }
+
+    /** Nominates the Node if the binding will wait for a permit or another component. */
+    void nominateIfSlow(SchedulingReporter reporter) {
+        nominated =
+                !permits.isEmpty()
+                        || held.stream()
+                                .anyMatch(each ->
+                                        each.reservation() instanceof SlowReservation slow
+                                                && slow.willWait());
+        if (nominated) {
+            reporter.nominate(pod, nodeName);
+        }
+    }
+
+    void withdrawNomination(SchedulingReporter reporter) {
+        if (nominated) {
+            reporter.nominate(pod, null);
+        }
     }
 
     boolean holdsDevices() {

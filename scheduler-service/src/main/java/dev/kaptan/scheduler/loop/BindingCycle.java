@@ -88,6 +88,7 @@ final class BindingCycle {
             List<? extends BindPlugin> binders) {
         CachedPod pod = queued.pod();
         try {
+            attempt.nominateIfSlow(ports.reporter());
             attempt.awaitPermits(() -> cluster.isPlaced(pod.uid()));
             attempt.preBind();
             requeueForDevices(attempt);
@@ -133,6 +134,7 @@ final class BindingCycle {
             // A Pod that may be bound keeps its devices. Its next attempt uses or releases them.
             attempt.unreserve(failure.getCause() instanceof UnknownOutcomeException);
             requeueForDevices(attempt);
+            attempt.withdrawNomination(ports.reporter());
             if (failure instanceof BindingAttempt.RejectedException) {
                 runAsync(() -> rejectNow(pod, message));
             } else {

@@ -10,6 +10,13 @@ public interface SchedulingReporter {
     void scheduled(CachedPod pod, String nodeName);
 
     /**
+     * Shows the Node on which a Pod waits for its binding, as autoscalers need to know (KEP-5278).
+     *
+     * @param nodeName null to withdraw the nomination
+     */
+    void nominate(CachedPod pod, @Nullable String nodeName);
+
+    /**
      * Reports that the Pod fits on no Node.
      *
      * @param nominatedNode the Node nominated by preemption, or null

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Rejects Nodes where the Pod's volumes would exceed a CSI driver's attach limit. */
+/**
+ * Rejects Nodes where the Pod's volumes would exceed a CSI driver's attach limit, or that lack a
+ * required driver.
+ */
 public final class NodeVolumeLimits implements FilterPlugin {
 
     private static final FilterResult FULL =
@@ -42,6 +45,12 @@ public final class NodeVolumeLimits implements FilterPlugin {
     }
 
     private FilterResult fits(Set<CsiVolumeId> desired, CachedNode node) {
+        for (CsiVolumeId volume : desired) {
+            if (limits.isMissing(volume.driver(), node.name())) {
+                return FilterResult.rejected(
+                        volume.driver() + " CSI driver is not installed on the node");
+            }
+        }
         var capacity = limits.limitsOn(node.name());
         if (desired.stream().noneMatch(volume -> capacity.containsKey(volume.driver()))) {
             return FilterResult.FEASIBLE;

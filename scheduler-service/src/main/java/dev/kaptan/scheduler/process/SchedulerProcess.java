@@ -139,13 +139,15 @@ public final class SchedulerProcess implements AutoCloseable {
                 new SchedulerApiWriters(
                         new TracedBinder(binder(client, extenders), trace),
                         new ApiEvictor(client, events, clock),
-                        new ApiSchedulingReporter(client, events, clock),
+                        new ApiSchedulingReporter(client, release, events, clock),
                         new ApiVolumeBinder(
                                 client, volumes, this::node, pod -> exists(pods, pod), clock),
                         new ApiDeviceBinder(
                                 new ResourceClaimWriter(client, release, clock),
                                 devices,
-                                this::node)),
+                                this::node,
+                                events,
+                                clock)),
                 new ApiExecutor(bindings, settings.parallelBindings()),
                 new SchedulerMetrics(meters, clock, profiles.keySet().toArray(String[]::new)),
                 clock);

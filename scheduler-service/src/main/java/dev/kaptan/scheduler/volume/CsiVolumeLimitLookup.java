@@ -25,6 +25,11 @@ public interface CsiVolumeLimitLookup {
                 public Map<String, Integer> limitsOn(String node) {
                     return Map.of();
                 }
+
+                @Override
+                public boolean isMissing(String driver, String node) {
+                    return false;
+                }
             };
 
     /** Returns the CSI volumes of a Pod's claims, including those not yet provisioned. */
@@ -35,4 +40,7 @@ public interface CsiVolumeLimitLookup {
 
     /** Returns a Node's attach limit per driver. Drivers without a limit are absent. */
     Map<String, Integer> limitsOn(String node);
+
+    /** Returns whether a Node lacks a driver that has {@code preventPodSchedulingIfMissing}. */
+    boolean isMissing(String driver, String node);
 }

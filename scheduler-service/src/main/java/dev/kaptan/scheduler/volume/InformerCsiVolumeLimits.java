@@ -8,6 +8,7 @@ import dev.kaptan.scheduler.model.CachedPod;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
 import io.fabric8.kubernetes.api.model.storage.CSINode;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.VolumeAttachment;
@@ -28,6 +29,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimitLookup {
     private final Store<PersistentVolume> volumes;
     private final Store<StorageClass> classes;
     private final Store<CSINode> nodes;
+    private final Store<CSIDriver> drivers;
     private final Store<VolumeAttachment> attachments;
 
     /** Registers the required informers. Call this before the informers start. */
@@ -36,6 +38,7 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimitLookup {
         volumes = informers.of(PersistentVolume.class).store();
         classes = informers.of(StorageClass.class).store();
         nodes = informers.of(CSINode.class).store();
+        drivers = informers.of(CSIDriver.class).store();
         attachments =
                 informers
                         .of(VolumeAttachment.class)
@@ -92,6 +95,19 @@ public final class InformerCsiVolumeLimits implements CsiVolumeLimitLookup {
             }
         }
         return found;
+    }
+
+    @Override
+    public boolean isMissing(String driver, String node) {
+        var declared = drivers.get(null, driver);
+        if (declared == null
+                || !Boolean.TRUE.equals(declared.getSpec().getPreventPodSchedulingIfMissing())) {
+            return false;
+        }
+        var installed = nodes.get(null, node);
+        return installed == null
+                || installed.getSpec().getDrivers().stream()
+                        .noneMatch(each -> each.getName().equals(driver));
     }
 
     @Override

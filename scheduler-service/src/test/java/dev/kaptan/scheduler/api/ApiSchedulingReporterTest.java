@@ -2,6 +2,7 @@ package dev.kaptan.scheduler.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.client.event.EventRecorder;
 import dev.kaptan.client.event.EventSink;
 import dev.kaptan.client.testing.TestApiServer;
@@ -37,7 +38,8 @@ class ApiSchedulingReporterTest {
     private final ApiSchedulingReporter reporter = at(START);
 
     private ApiSchedulingReporter at(Instant time) {
-        return new ApiSchedulingReporter(api.client, events, InstantSource.fixed(time));
+        return new ApiSchedulingReporter(
+                api.client, new ServerRelease(api.client), events, InstantSource.fixed(time));
     }
 
     @AfterEach

@@ -212,8 +212,9 @@ class DeviceAllocatorTest {
         assertThat(gpus().names(A, request(none)))
                 .isEqualTo(
                         "claim default/c: selector #0 on device gpu.example.com/p/g0: CEL runtime"
-                                + " error: no such key: z. Consider using CEL optional chaining"
-                                + " (.?), has() macro, or orValue() for optional fields");
+                                + " error: no such key: z. consider using CEL optional chaining (.?"
+                                + " followed by orValue()) or guarding the check with has() for"
+                                + " optional fields");
         assertThat(gpus().names(A, request("selectors: [{cel: {expression: '1'}}]")))
                 .isEqualTo(
                         "claim default/c: selector #0: CEL compile error: must evaluate to bool or"

@@ -24,6 +24,7 @@ final class DeviceFixtures {
     private final Map<String, DeviceClass> classes = new HashMap<>();
     private final DeviceSelectorEvaluator selectors = new DeviceSelectorEvaluator();
     final Set<DeviceId> taken = new HashSet<>();
+    final SharedCapacityTracker shares = new SharedCapacityTracker();
 
     static <T> T read(String yaml, Class<T> type) {
         return Serialization.unmarshal("---\n" + yaml, type);
@@ -64,7 +65,11 @@ final class DeviceFixtures {
     DeviceAllocator allocator(List<ResourceClaim> claims, Predicate<DeviceId> isTaken) {
         var requested =
                 claims.stream().map(claim -> UnallocatedClaim.of(claim, classes::get)).toList();
-        return new DeviceAllocator(requested, DeviceInventory.of(slices), isTaken, selectors);
+        return new DeviceAllocator(
+                requested,
+                DeviceInventory.of(slices),
+                new DeviceUsage(isTaken, shares::consumed),
+                selectors);
     }
 
     List<AllocationResult> allocate(NodeDescription node, ResourceClaim... claims) {

@@ -170,6 +170,10 @@ class DeviceBindingTest {
     }
 
     private record RecordingReporter(BlockingQueue<String> reported) implements SchedulingReporter {
+
+        @Override
+        public void nominate(CachedPod pod, @Nullable String nodeName) {}
+
         @Override
         public void scheduled(CachedPod pod, String nodeName) {
             reported.add("scheduled");

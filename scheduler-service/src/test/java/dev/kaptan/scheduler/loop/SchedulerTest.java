@@ -15,6 +15,7 @@ import dev.kaptan.scheduler.plugins.StandardPlugins;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -229,6 +230,9 @@ class SchedulerTest {
     }
 
     private record RecordingReporter(BlockingQueue<String> reported) implements SchedulingReporter {
+
+        @Override
+        public void nominate(CachedPod pod, @Nullable String nodeName) {}
 
         @Override
         public void scheduled(CachedPod pod, String nodeName) {

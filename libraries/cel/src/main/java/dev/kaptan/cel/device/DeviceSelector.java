@@ -90,8 +90,8 @@ public final class DeviceSelector {
     private static String withHint(String message) {
         return message.startsWith("no such key:")
                 ? message
-                        + ". Consider using CEL optional chaining (.?), has() macro, or orValue()"
-                        + " for optional fields"
+                        + ". consider using CEL optional chaining (.? followed by orValue()) or"
+                        + " guarding the check with has() for optional fields"
                 : message;
     }
 }

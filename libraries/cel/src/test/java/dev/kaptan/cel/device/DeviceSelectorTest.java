@@ -57,8 +57,8 @@ class DeviceSelectorTest {
         var missing = DeviceSelector.compile("device.attributes['no.example.com'].x > 0");
         assertThatThrownBy(() -> missing.selects(DEVICE, cost -> {}))
                 .hasMessage(
-                        "no such key: x. Consider using CEL optional chaining (.?), has() macro, or"
-                                + " orValue() for optional fields");
+                        "no such key: x. consider using CEL optional chaining (.? followed by"
+                            + " orValue()) or guarding the check with has() for optional fields");
         var text = DeviceSelector.compile("device.attributes['dra.example.com'].model");
         assertThatThrownBy(() -> text.selects(DEVICE, cost -> {}))
                 .hasMessage("CEL result of type string could not be converted to bool");

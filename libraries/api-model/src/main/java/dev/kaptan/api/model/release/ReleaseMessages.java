@@ -25,6 +25,18 @@ public final class ReleaseMessages {
 
     private static final List<Rewording> REWORDINGS =
             List.of(
+                    new Rewording(KubernetesRelease.V1_35, "^Create (?=(Pod|Claim) )", "create "),
+                    new Rewording(KubernetesRelease.V1_35, "^Update (?=Pod )", "update "),
+                    new Rewording(KubernetesRelease.V1_35, "^Delete (?=Pod )", "delete "),
+                    new Rewording(
+                            KubernetesRelease.V1_37,
+                            "more than one HPA \\(e\\.g\\. (.*)\\)$",
+                            "multiple HPAs: $1"),
+                    new Rewording(
+                            KubernetesRelease.V1_37,
+                            " on device \\S+(: CEL runtime error: .*?)(\\. consider using CEL"
+                                    + " .*)?$",
+                            "$1"),
                     new Rewording(
                             KubernetesRelease.V1_35,
                             "a valid label key( must consist of alphanumeric)",
