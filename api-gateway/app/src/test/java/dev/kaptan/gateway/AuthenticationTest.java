@@ -65,6 +65,15 @@ class AuthenticationTest {
     }
 
     @Test
+    void aCertificateMayHaveOneUid() throws Exception {
+        var subject = "CN=alice,1.3.6.1.4.1.57683.2=uid-9";
+
+        assertThat(gateway.get(gateway.clientOf(subject), WHO).body()).contains("uid-9");
+        assertUnauthorized(
+                gateway.get(gateway.clientOf(subject + ",1.3.6.1.4.1.57683.2=other"), WHO));
+    }
+
+    @Test
     void returns401ForACertificateFromAnotherCa() throws Exception {
         assertUnauthorized(gateway.get(gateway.untrustedClient(), WHO));
     }
@@ -173,7 +182,8 @@ class AuthenticationTest {
         assertThat(response.statusCode()).isEqualTo(403);
         assertThat(Json.text(Json.parse(response.body()), "message"))
                 .isEqualTo(
-                        "forbidden: User \"bob\" cannot impersonate-on:user-info:get path \"/whoami\"");
+                        "forbidden: User \"bob\" cannot impersonate-on:user-info:get path"
+                                + " \"/whoami\"");
     }
 
     @Test

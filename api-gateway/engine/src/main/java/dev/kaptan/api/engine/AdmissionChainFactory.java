@@ -68,7 +68,8 @@ record AdmissionChainFactory(
         var resources = registry.current();
         var hooks =
                 new AdmissionWebhookInvoker(
-                        new WebhookEndpointResolver(resources, config.backends().webhooks()),
+                        new WebhookEndpointResolver(
+                                resources, config.backends().webhooks(), config.random()),
                         config.backends().webhooks(),
                         config.random(),
                         serving);
@@ -78,7 +79,7 @@ record AdmissionChainFactory(
                         new NamespaceLifecycle(resources, config.clock()),
                         new LimitRanger(resources),
                         new ServiceAccountAdmission(resources, config.random()),
-                        new NodeRestriction(resources),
+                        new NodeRestriction(resources, authorizer),
                         new TaintNodesByCondition(),
                         new PodSecurityAdmission(
                                 resources, config.features().admission().podSecurity()),

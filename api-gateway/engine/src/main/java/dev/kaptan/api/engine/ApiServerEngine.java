@@ -206,7 +206,7 @@ final class ApiServerEngine implements ApiServer {
                         new CelValidationRuleCompiler(config.features().apis().release()),
                         new CrdConverterFactory(
                                 new WebhookEndpointResolver(
-                                        resources, config.backends().webhooks()),
+                                        resources, config.backends().webhooks(), config.random()),
                                 config.backends().webhooks(),
                                 config.random()),
                         config.clock());

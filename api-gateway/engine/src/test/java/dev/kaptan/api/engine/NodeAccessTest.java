@@ -20,6 +20,7 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.authentication.User;
+import dev.kaptan.plugin.authorization.Authorizer;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +34,7 @@ import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Compares kubelet authorization and admission with upstream's responses. */
 class NodeAccessTest {
@@ -312,11 +314,66 @@ class NodeAccessTest {
                         new WriteSideEffects(),
                         null);
         try {
-            new NodeRestriction(registry.current()).validate(request);
+            new NodeRestriction(
+                            registry.current(), (who, what) -> new Authorizer.Decision.Allowed(""))
+                    .validate(request);
             return "allowed";
         } catch (ApiException e) {
             return e.getMessage();
         }
+    }
+
+    @Test
+    void kubeletsGetTokensOnlyForTheAudiencesOfThePodsVolumes() {
+        var namespace = "/api/v1/namespaces/default/";
+        cluster.post(namespace + "serviceaccounts", "{\"metadata\": {\"name\": \"sa\"}}");
+        for (String driver : List.of("inline", "claimed", "unused")) {
+            cluster.post(
+                    "/apis/storage.k8s.io/v1/csidrivers",
+                    "{\"metadata\": {\"name\": \"%1$s\"}, \"spec\": {\"tokenRequests\": [{\"audience\": \"%1$s\"}]}}"
+                            .formatted(driver));
+        }
+        cluster.post(
+                "/api/v1/persistentvolumes",
+                """
+                {"metadata": {"name": "v"}, "spec": {"accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1"},
+                  "csi": {"driver": "claimed", "volumeHandle": "v"}}}
+                """);
+        cluster.post(
+                namespace + "persistentvolumeclaims",
+                """
+                {"metadata": {"name": "c"}, "spec": {"accessModes": ["ReadWriteOnce"], "volumeName": "v",
+                  "resources": {"requests": {"storage": "1"}}}}
+                """);
+        var pod =
+                cluster.post(
+                        namespace + "pods",
+                        """
+                        {"metadata": {"name": "p"}, "spec": {"nodeName": "n1", "serviceAccountName": "sa",
+                          "automountServiceAccountToken": false, "containers": [{"name": "c", "image": "i"}], "volumes": [
+                          {"name": "a", "projected": {"sources": [{"serviceAccountToken": {"path": "t", "audience": "projected"}}]}},
+                          {"name": "b", "csi": {"driver": "inline"}}, {"name": "c", "persistentVolumeClaim": {"claimName": "c"}}]}}
+                        """);
+        Function<String, TestServer.Call> request =
+                audiences ->
+                        call(
+                                        "POST",
+                                        namespace + "serviceaccounts/sa/token",
+                                        """
+                                        {"spec": {"audiences": [%s], "boundObjectRef": {"apiVersion": "v1", "kind": "Pod", "name": "p", "uid": %s}}}
+                                        """
+                                                .formatted(audiences, pod.at("/metadata/uid")))
+                                .as(N1);
+
+        for (String audience : List.of("\"projected\"", "\"inline\"", "\"claimed\"")) {
+            assertThat(TestServer.code(cluster.send(request.apply(audience)))).isEqualTo(201);
+        }
+        for (String audience : List.of("\"unused\"", "")) {
+            assertThat(cluster.failure(request.apply(audience)))
+                    .hasMessageContaining("is not authorized to request tokens for audience");
+        }
+        assertThat(cluster.failure(request.apply("\"inline\", \"unused\"")))
+                .hasMessageContaining("0 or 1 audiences");
     }
 
     @Test

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import javax.naming.NamingException;
 import javax.naming.ldap.LdapName;
@@ -19,24 +20,35 @@ import javax.security.auth.x500.X500Principal;
  */
 public record CertificateSubject(List<String> commonNames, List<String> organizations) {
 
+    private static final String UID = "KUBERNETESUID";
+
     public CertificateSubject {
         commonNames = List.copyOf(commonNames);
         organizations = List.copyOf(organizations);
     }
 
     public static CertificateSubject of(X500Principal principal) {
-        var names = new ArrayList<String>();
-        var organizations = new ArrayList<String>();
+        return new CertificateSubject(values(principal, "CN"), values(principal, "O"));
+    }
+
+    /** Returns the values of Kubernetes' attribute for the user's UID. */
+    public static List<String> uids(X500Principal principal) {
+        return values(principal, UID);
+    }
+
+    private static List<String> values(X500Principal principal, String type) {
+        var values = new ArrayList<String>();
         try {
-            for (Rdn part : new LdapName(principal.getName()).getRdns()) {
-                collect(part, "CN", names);
-                collect(part, "O", organizations);
+            String name =
+                    principal.getName(X500Principal.RFC2253, Map.of("1.3.6.1.4.1.57683.2", UID));
+            for (Rdn part : new LdapName(name).getRdns()) {
+                collect(part, type, values);
             }
         } catch (NamingException e) {
             throw new IllegalStateException(
                     "cannot parse a distinguished name produced by the JDK", e);
         }
-        return new CertificateSubject(names, organizations);
+        return values;
     }
 
     /** Adds all of the RDN's values of the given type; a non-text value is added as "". */

@@ -12,6 +12,7 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
+import dev.kaptan.plugin.authorization.Authorizer;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,8 +30,10 @@ public final class NodeRestriction implements ValidatingAdmissionPlugin {
     private static final String LEASES = "kube-node-lease";
 
     private final ServedResources resources;
+    private final TokenAudienceRestriction audiences;
 
-    public NodeRestriction(ServedResources resources) {
+    public NodeRestriction(ServedResources resources, Authorizer authorizer) {
+        this.audiences = new TokenAudienceRestriction(resources, authorizer);
         this.resources = resources;
     }
 
@@ -327,6 +330,7 @@ public final class NodeRestriction implements ValidatingAdmissionPlugin {
                 isOn(node, pod),
                 request,
                 "node requested token bound to a pod scheduled on a different node");
+        audiences.validate(request, pod);
     }
 
     private static void lease(AdmissionAttributes request, String node) {

@@ -15,13 +15,13 @@ import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.service.Sha256;
 
-import org.bouncycastle.util.encoders.Base32;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -29,8 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -45,6 +43,7 @@ public final class IdentityLease implements Runnable {
     private static final String NAMESPACE = "kube-system";
     private static final String LABEL = "apiserver.kubernetes.io/identity";
     private static final String COMPONENT = "kube-apiserver";
+    private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
     private static final Duration DURATION = Duration.ofHours(1);
     private static final Duration RENEWAL = Duration.ofSeconds(10);
     private static final DateTimeFormatter MICROS =
@@ -84,8 +83,13 @@ public final class IdentityLease implements Runnable {
                 .put(own)
                 .putShort((short) component.length)
                 .put(component);
-        String hash = Base32.toBase32String(Arrays.copyOf(Sha256.of(input.array()), 16));
-        return "apiserver-" + hash.replace("=", "").toLowerCase(Locale.ROOT);
+        // 128 bits of the hash, padded to 26 digits of base 32.
+        var hash = new BigInteger(1, Sha256.of(input.array()), 0, 16).shiftLeft(2);
+        var name = new StringBuilder("apiserver-");
+        for (int digit = 25; digit >= 0; digit--) {
+            name.append(BASE32.charAt(hash.shiftRight(5 * digit).intValue() & 31));
+        }
+        return name.toString();
     }
 
     /** Renews the Lease if that is due. A rejection, as by a quota, does not stop the server. */

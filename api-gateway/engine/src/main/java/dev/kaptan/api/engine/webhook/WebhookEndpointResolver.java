@@ -16,10 +16,13 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
- * Resolves a webhook's {@code clientConfig} to an endpoint. A Service resolves directly to one of
- * its ready Pods, so the server needs neither cluster DNS nor the service proxy.
+ * Resolves a webhook's {@code clientConfig} to an endpoint. A Service resolves directly to a random
+ * one of its ready Pods, so the server needs neither cluster DNS nor the service proxy.
  */
 public final class WebhookEndpointResolver {
 
@@ -29,8 +32,11 @@ public final class WebhookEndpointResolver {
     private final ServedResource services;
     private final ServedResource slices;
     private final WebhookCaller caller;
+    private final RandomGenerator random;
 
-    public WebhookEndpointResolver(ServedResources resources, WebhookCaller caller) {
+    public WebhookEndpointResolver(
+            ServedResources resources, WebhookCaller caller, RandomGenerator random) {
+        this.random = random;
         this.caller = caller;
         this.services = resources.require("", "v1", "services");
         this.slices = resources.require("discovery.k8s.io", "v1", "endpointslices");
@@ -100,15 +106,16 @@ public final class WebhookEndpointResolver {
                                 new WebhookCallException(
                                         "no service port %d found for service \"%s\""
                                                 .formatted(port, name)));
-        return slices.cache().any().all(slices.prefix(namespace)).stream()
-                .filter(slice -> isOf(slice, name))
-                .map(CachedObject::tree)
-                .map(slice -> ready(slice, portName))
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElseThrow(() ->
-                        new WebhookCallException(
-                                "no endpoints available for service \"" + name + "\""));
+        List<String> ready =
+                slices.cache().any().all(slices.prefix(namespace)).stream()
+                        .filter(slice -> isOf(slice, name))
+                        .map(CachedObject::tree)
+                        .flatMap(slice -> ready(slice, portName))
+                        .toList();
+        if (ready.isEmpty()) {
+            throw new WebhookCallException("no endpoints available for service \"" + name + "\"");
+        }
+        return ready.get(random.nextInt(ready.size()));
     }
 
     private static boolean isOf(CachedObject slice, String service) {
@@ -116,8 +123,8 @@ public final class WebhookEndpointResolver {
                 && slice.labels().path(SERVICE_NAME).asString("").equals(service);
     }
 
-    /** Returns the host and port of a ready endpoint, or an empty string if there is none. */
-    private static String ready(ObjectNode slice, String portName) {
+    /** Returns the host and port of each ready endpoint. */
+    private static Stream<String> ready(ObjectNode slice, String portName) {
         int port =
                 Json.objectsAt(slice, "ports").stream()
                         .filter(each -> each.path("name").asString("").equals(portName))
@@ -125,15 +132,13 @@ public final class WebhookEndpointResolver {
                         .findFirst()
                         .orElse(0);
         if (port == 0) {
-            return "";
+            return Stream.empty();
         }
         return Json.objectsAt(slice, "endpoints").stream()
                 .filter(each -> Json.at(each, "conditions", "ready").asBoolean(true))
                 .map(each -> each.path("addresses").path(0).asString(""))
                 .filter(address -> !address.isEmpty())
                 .map(address ->
-                        (address.contains(":") ? "[" + address + "]" : address) + ":" + port)
-                .findFirst()
-                .orElse("");
+                        (address.contains(":") ? "[" + address + "]" : address) + ":" + port);
     }
 }

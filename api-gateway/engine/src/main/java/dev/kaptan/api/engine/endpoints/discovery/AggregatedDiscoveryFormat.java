@@ -1,35 +1,29 @@
 package dev.kaptan.api.engine.endpoints.discovery;
 
-import org.jspecify.annotations.Nullable;
+import dev.kaptan.api.engine.endpoints.output.AcceptClause;
 
-/**
- * The media type of aggregated discovery (KEP-3352).
- *
- * @param version the {@code apidiscovery.k8s.io} version
- */
-record AggregatedDiscoveryFormat(String version) {
+/** The media type of aggregated discovery (KEP-3352). */
+final class AggregatedDiscoveryFormat {
 
-    /** Returns the format that the Accept header prefers, or null for legacy discovery. */
-    static @Nullable AggregatedDiscoveryFormat accepted(String accept) {
-        for (String clause : accept.split(",")) {
-            String type = clause.replace(" ", "");
-            if (!type.startsWith("application/json")) {
+    static final String VERSION = "v2";
+    static final String CONTENT_TYPE =
+            "application/json;g=apidiscovery.k8s.io;v=" + VERSION + ";as=APIGroupDiscoveryList";
+
+    private AggregatedDiscoveryFormat() {}
+
+    /** Returns whether the Accept header prefers it to legacy discovery. */
+    static boolean isAccepted(String accept) {
+        for (AcceptClause clause : AcceptClause.byPreference(accept)) {
+            if (!clause.type().equals("application/json")) {
                 continue;
             }
-            if (!type.contains("as=APIGroupDiscoveryList")) {
-                return null;
+            if (!"APIGroupDiscoveryList".equals(clause.parameters().get("as"))) {
+                return false;
             }
-            if (type.contains("v=v2beta1")) {
-                return new AggregatedDiscoveryFormat("v2beta1");
-            }
-            if (type.contains("v=v2")) {
-                return new AggregatedDiscoveryFormat("v2");
+            if (VERSION.equals(clause.parameters().get("v"))) {
+                return true;
             }
         }
-        return null;
-    }
-
-    String contentType() {
-        return "application/json;g=apidiscovery.k8s.io;v=" + version + ";as=APIGroupDiscoveryList";
+        return false;
     }
 }

@@ -106,15 +106,17 @@ public final class NonResourceHandler {
          * Returns the aggregated discovery document for {@code /api} or {@code /apis}, encoded
          * once.
          */
-        ApiResponse aggregated(AggregatedDiscoveryFormat form, List<String> groups) {
+        ApiResponse aggregated(List<String> groups) {
             var document =
                     merged.computeIfAbsent(
-                            form.version() + groups,
+                            groups.toString(),
                             key ->
                                     OpenApiCache.HashedDocument.of(
                                             Json.bytes(
-                                                    discovery.aggregated(form.version(), groups))));
-            return encoded(document, form.contentType(), PUBLIC);
+                                                    discovery.aggregated(
+                                                            AggregatedDiscoveryFormat.VERSION,
+                                                            groups))));
+            return encoded(document, AggregatedDiscoveryFormat.CONTENT_TYPE, PUBLIC);
         }
     }
 
@@ -209,10 +211,9 @@ public final class NonResourceHandler {
     private ApiResponse core(ApiDocuments apiDocuments, ApiRequest request, List<String> parts) {
         DiscoveryDocuments discovery = apiDocuments.discovery();
         if (parts.size() == 1) {
-            AggregatedDiscoveryFormat form = AggregatedDiscoveryFormat.accepted(request.accept());
-            return form == null
-                    ? json(discovery.coreVersions(serverAddress))
-                    : apiDocuments.aggregated(form, List.of(""));
+            return AggregatedDiscoveryFormat.isAccepted(request.accept())
+                    ? apiDocuments.aggregated(List.of(""))
+                    : json(discovery.coreVersions(serverAddress));
         }
         requireVersion(apiDocuments.kinds(), "", parts.get(1), parts.size() == 2);
         return json(discovery.resources("", parts.get(1)));
@@ -222,10 +223,9 @@ public final class NonResourceHandler {
             ApiDocuments apiDocuments, ApiRequest request, List<String> parts) {
         DiscoveryDocuments discovery = apiDocuments.discovery();
         if (parts.size() == 1) {
-            AggregatedDiscoveryFormat form = AggregatedDiscoveryFormat.accepted(request.accept());
-            return form == null
-                    ? json(discovery.groups())
-                    : apiDocuments.aggregated(form, discovery.namedGroups());
+            return AggregatedDiscoveryFormat.isAccepted(request.accept())
+                    ? apiDocuments.aggregated(discovery.namedGroups())
+                    : json(discovery.groups());
         }
         String group = parts.get(1);
         if (!discovery.namedGroups().contains(group)) {

@@ -72,6 +72,14 @@ public final class ClientCertificateVerifier implements CertificateAuthenticator
                 .orElseThrow();
     }
 
+    private static String uid(X509Certificate leaf) throws CertificateException {
+        var uids = CertificateSubject.uids(leaf.getSubjectX500Principal());
+        if (uids.size() > 1 || uids.contains("")) {
+            throw new CertificateException("it has several UIDs, or an empty one");
+        }
+        return uids.isEmpty() ? "" : uids.getFirst();
+    }
+
     private static @Nullable AuthenticatedUser toResult(X509Certificate leaf, Instant until)
             throws CertificateException {
         var subject = CertificateSubject.of(leaf.getSubjectX500Principal());
@@ -84,7 +92,7 @@ public final class ClientCertificateVerifier implements CertificateAuthenticator
         }
         var fingerprint = HexFormat.of().formatHex(Sha256.of(leaf.getEncoded()));
         var extra = Map.of(CREDENTIAL_ID, List.of("X509SHA256=" + fingerprint));
-        var user = new User(name, "", subject.organizations(), extra);
+        var user = new User(name, uid(leaf), subject.organizations(), extra);
         return new AuthenticatedUser(user.authenticated(), until);
     }
 }
