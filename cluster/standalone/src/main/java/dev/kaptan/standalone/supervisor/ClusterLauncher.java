@@ -128,6 +128,7 @@ public record ClusterLauncher(ClusterHandle cluster, PrintStream out) {
                 new NetworkToolsFetcher(NetworkToolsFetcher.directory(cluster.layout().engine()));
         if (tools.needsFetch()) {
             tools.fetch(this::step);
+            Optional.ofNullable(tools.failure()).ifPresent(why -> out.println("  Warning: " + why));
         }
     }
 

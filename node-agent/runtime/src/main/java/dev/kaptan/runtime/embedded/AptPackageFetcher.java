@@ -6,6 +6,7 @@ import dev.kaptan.service.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +34,13 @@ final class AptPackageFetcher {
     private static final Pattern CANDIDATE = Pattern.compile(" +Candidate: (\\d\\S*)");
 
     private static final int STEP = 20;
+
+    /** apt's own timeout applies anew to each file and each retry. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
+
+    private static final ProcessResult STALLED =
+            new ProcessResult(
+                    1, List.of("nothing has arrived for " + STALL_TIMEOUT.toSeconds() + " s"));
 
     private final Path work;
     private final Consumer<String> progress;
@@ -110,9 +118,16 @@ final class AptPackageFetcher {
         if (isComplete(packages, archives)) {
             return archives;
         }
-        if (lists.isEmpty()) {
+        if (lists.isEmpty() && !result.equals(STALLED)) {
             var refresh = refreshLists();
-            result = refresh.succeeded() ? download(packages) : refresh;
+            // One dead source fails the update, although the others may have the packages.
+            lists = ownLists();
+            result = download(packages);
+            if (!refresh.succeeded()
+                    && !(result.succeeded() && isComplete(packages, requiredArchives(packages)))) {
+                lists = List.of();
+                result = refresh;
+            }
         }
         if (!result.succeeded()) {
             throw EngineSetupErrors.notFetched(packages, result, work);
@@ -139,7 +154,7 @@ final class AptPackageFetcher {
      */
     ProcessResult refreshLists() throws IOException {
         createDirectories();
-        var own = List.of("-o", "Dir::State::lists=" + work.resolve("lists"));
+        var own = ownLists();
         progress.accept("updating the package lists");
         var update =
                 apt(
@@ -151,6 +166,15 @@ final class AptPackageFetcher {
             lists = own;
         }
         return update;
+    }
+
+    /** Returns whether it has fetched the package lists, which are then current. */
+    boolean hasOwnLists() {
+        return !lists.isEmpty();
+    }
+
+    private List<String> ownLists() {
+        return List.of("-o", "Dir::State::lists=" + work.resolve("lists"));
     }
 
     /**
@@ -247,11 +271,37 @@ final class AptPackageFetcher {
         settings.forEach(setting -> command.addAll(List.of("-o", setting)));
         command.addAll(options);
         command.addAll(arguments);
-        return Program.of(command)
-                .environment(Map.of("DEBIAN_FRONTEND", "noninteractive"))
-                .onLine(onLine)
-                .timeout(Program.LONG_TIMEOUT)
-                .run();
+        var watch = new StallWatch();
+        var result =
+                Program.of(command)
+                        .environment(Map.of("DEBIAN_FRONTEND", "noninteractive"))
+                        .onLine(onLine.andThen(watch))
+                        .timeout(Program.LONG_TIMEOUT)
+                        .run();
+        return watch.stalled ? STALLED : result;
+    }
+
+    /** Ends apt if its status, which it repeats twice a second, shows no progress. */
+    private static final class StallWatch implements Consumer<String> {
+
+        private String last = "";
+        private long since;
+        private volatile boolean stalled;
+
+        @Override
+        public void accept(String line) {
+            if (!STATUS.matcher(line).matches()) {
+                return;
+            }
+            var percent = line.split(":", 4)[2];
+            if (!percent.equals(last)) {
+                last = percent;
+                since = System.nanoTime();
+            } else if (System.nanoTime() - since > STALL_TIMEOUT.toNanos()) {
+                stalled = true;
+                throw new IllegalStateException("apt has stalled");
+            }
+        }
     }
 
     /** Reports download progress in steps. */

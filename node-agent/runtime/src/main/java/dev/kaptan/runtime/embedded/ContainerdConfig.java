@@ -89,7 +89,17 @@ record ContainerdConfig(
                         snapshotter.plugin,
                         quoted(nodes.getFirst()),
                         nodes.stream().map(this::handler).collect(Collectors.joining())
-                                + registry());
+                                + registry()
+                                + localPull());
+    }
+
+    /**
+     * containerd 2.1 pulls through its transfer service, which cannot unpack for this snapshotter.
+     */
+    private String localPull() {
+        return snapshotter == Snapshotter.NATIVE
+                ? "[plugins.\"io.containerd.cri.v1.images\"]\nuse_local_image_pull = true\n"
+                : "";
     }
 
     /** Returns nothing without settings, so that containerd's defaults apply. */

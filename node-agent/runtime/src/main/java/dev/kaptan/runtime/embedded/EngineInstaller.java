@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 final class EngineInstaller {
 
     private static final long NEEDED_BYTES = 200L << 20;
-    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
 
     /** Downloads the programs and unpacks them into the scratch directory. */
     interface ProgramSource {

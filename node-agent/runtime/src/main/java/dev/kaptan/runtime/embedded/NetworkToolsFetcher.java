@@ -42,16 +42,38 @@ public final class NetworkToolsFetcher {
 
     private static final String FAILURE = "failure";
 
+    /** Exists if the distribution has no package of pasta, as Ubuntu 22.04. */
+    private static final String NO_PASTA = "no-pasta";
+
+    private final boolean needsUplink;
     private final Path directory;
     private final Predicate<String> hostHas;
     private final List<String> aptSettings;
 
     /** Creates a fetcher that stores the programs in the directory from {@link #directory}. */
     public NetworkToolsFetcher(Path directory) {
-        this(directory, EngineBinaries::hostHas, List.of());
+        this(
+                directory,
+                name -> EngineBinaries.hostHas(name) && !isConfined(name),
+                List.of(),
+                Rootless.isEntered());
     }
 
-    NetworkToolsFetcher(Path directory, Predicate<String> hostHas, List<String> aptSettings) {
+    /** The AppArmor profile of an installed pasta does not let it open the cluster's network. */
+    private static boolean isConfined(String program) {
+        return program.equals(PASTA)
+                && Files.exists(Path.of("/proc/self/attr/apparmor/current"))
+                && Stream.of("usr.bin.pasta", "usr.bin.passt")
+                        .map(Path.of("/etc/apparmor.d")::resolve)
+                        .anyMatch(Files::exists);
+    }
+
+    NetworkToolsFetcher(
+            Path directory,
+            Predicate<String> hostHas,
+            List<String> aptSettings,
+            boolean needsUplink) {
+        this.needsUplink = needsUplink;
         this.directory = directory;
         this.hostHas = hostHas;
         this.aptSettings = aptSettings;
@@ -80,9 +102,11 @@ public final class NetworkToolsFetcher {
                 && AptPackageFetcher.available();
     }
 
-    private static Stream<String> needed() {
+    private Stream<String> needed() {
         return PACKAGES.keySet().stream()
-                .filter(name -> !name.equals(PASTA) || Rootless.isEntered());
+                .filter(name ->
+                        !name.equals(PASTA)
+                                || (needsUplink && Files.notExists(directory.resolve(NO_PASTA))));
     }
 
     private boolean isFetched(String name) {
@@ -109,10 +133,29 @@ public final class NetworkToolsFetcher {
      */
     public void fetch(Consumer<String> progress) throws IOException, InterruptedException {
         try (var lock = DirectoryLock.acquire(directory)) {
-            install(new AptPackageFetcher(packages().downloads(), progress, aptSettings));
+            installAvailable(new AptPackageFetcher(packages().downloads(), progress, aptSettings));
             Files.deleteIfExists(directory.resolve(FAILURE));
         } catch (ContainerRuntimeException failure) {
             DurableFiles.write(directory.resolve(FAILURE), String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** The lack of pasta must not cost the other tools. */
+    private void installAvailable(AptPackageFetcher apt) throws IOException {
+        try {
+            install(apt);
+        } catch (ContainerRuntimeException failure) {
+            var offered = apt.candidates(PACKAGES.values());
+            if (needed().noneMatch(PASTA::equals)
+                    || offered.isEmpty()
+                    || offered.containsKey(PACKAGES.get(PASTA))
+                    || !apt.hasOwnLists()) {
+                throw failure;
+            }
+            DurableFiles.write(directory.resolve(NO_PASTA), "");
+            if (needsFetch()) {
+                install(apt);
+            }
         }
     }
 

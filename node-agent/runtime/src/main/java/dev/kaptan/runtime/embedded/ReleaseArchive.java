@@ -13,7 +13,7 @@ import java.util.List;
 record ReleaseArchive(URI address, String sha256, List<String> programs) {
 
     private static final String CONTAINERD =
-            "containerd/containerd/releases/download/v2.1.9/containerd-static-2.1.9-linux-%s.tar.gz";
+            "containerd/containerd/releases/download/v2.3.9/containerd-static-2.3.9-linux-%s.tar.gz";
     private static final String RUNC = "opencontainers/runc/releases/download/v1.3.6/runc.%s";
     private static final String CNI =
             "containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-%s-v1.9.1.tgz";
@@ -29,13 +29,13 @@ record ReleaseArchive(URI address, String sha256, List<String> programs) {
             case "amd64" ->
                     engine(
                             architecture,
-                            "d52dec99dd13e63c6a24f292936c15f929ad826be1ce39d7a77a3d840b1a2299",
+                            "f4bf30757586f83e8b8e5adb2cf1a2d4b0056108b3fa88308a324a52da1469b6",
                             "3f3921dbbee7723e9868f97e88e51ffc910206e3ba55646e74d93d24ea76023c",
                             "b98f74a0f8522f0a83867178729c1aa70f2158f90c45a2ca8fa791db1c76b303");
             case "arm64" ->
                     engine(
                             architecture,
-                            "f0e77d2bd29c6a4a463c593b3e9e39ce31b830ff572aba98ea544aa3b8f08be7",
+                            "57181c08cd11a694560635e597b112fdaa655af58c1238d9f47b9487a84269fb",
                             "6be27a061ef89bb14c6cb495405bba80f46cea213b8f79378a6086b1bac6b747",
                             "56171987d3947707c3563db2f4001bccaf50fd63468611b9f3cbecb1375ee7ec");
             default -> List.of();

@@ -13,8 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,7 +47,7 @@ class FetchedPackagesTest {
         programs = engine.resolve("programs");
         tools =
                 new NetworkToolsFetcher(
-                        NetworkToolsFetcher.directory(engine), "iptables"::equals, settings);
+                        NetworkToolsFetcher.directory(engine), "iptables"::equals, settings, false);
         updates = new EngineUpdater(engine, tools, settings);
     }
 
@@ -141,5 +144,46 @@ class FetchedPackagesTest {
         assertThat(updates.available()).containsExactly("containerd 1");
         FileTrees.delete(programs);
         assertThat(updates.hasPackages()).isFalse();
+    }
+
+    @Test
+    void oneDeadSourceDoesNotStopTheDownload() throws Exception {
+        var sources = directory.resolve("sources.list");
+        Files.writeString(
+                sources,
+                Files.readString(sources) + Files.readString(sources).replace(" ./", "/gone ./"));
+
+        tools.fetch(step -> {});
+
+        assertThat(tools.failure()).isNull();
+        assertThat(output(tools.bin().resolve("nft"))).isEqualTo("nft 1");
+    }
+
+    @Test
+    void aSilentMirrorIsReportedWithinTwentySeconds() throws Exception {
+        try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            Files.writeString(
+                    directory.resolve("sources.list"),
+                    "deb [trusted=yes] http://127.0.0.1:%d ./\n".formatted(silent.getLocalPort()));
+            long start = System.nanoTime();
+
+            tools.fetch(step -> {});
+
+            assertThat(Duration.ofNanos(System.nanoTime() - start))
+                    .isLessThan(Duration.ofSeconds(20));
+            assertThat(tools.failure()).contains("nothing has arrived");
+        }
+    }
+
+    @Test
+    void aDistributionWithoutPastaGivesTheOtherTools() throws Exception {
+        var withUplink =
+                new NetworkToolsFetcher(
+                        directory.resolve("tools"), "iptables"::equals, settings, true);
+
+        withUplink.fetch(step -> {});
+
+        assertThat(output(withUplink.bin().resolve("nft"))).isEqualTo("nft 1");
+        assertThat(withUplink.needsFetch()).isFalse();
     }
 }
