@@ -131,8 +131,8 @@ final class LinuxPlatform extends PosixPlatform {
     private void checkInotify(DoctorReportPrinter diagnosis) throws IOException {
         if (sysctl("fs/inotify/max_user_instances") < MIN_INOTIFY_INSTANCES
                 || sysctl("fs/inotify/max_user_watches") < MIN_INOTIFY_WATCHES) {
-            diagnosis.problem(
-                    "the inotify limits are low, so Pods may fail with \"too many open files\":"
+            diagnosis.note(
+                    "with these inotify limits, many Pods may fail with \"too many open files\":"
                             + " sudo sysctl fs.inotify.max_user_instances=8192"
                             + " fs.inotify.max_user_watches=524288");
         } else {

@@ -42,4 +42,15 @@ class LinuxPlatformTest {
         new LinuxPlatform(proc).checkHost(new DoctorReportPrinter(lines::add), true, false, proc);
         assertThat(lines).contains("ok    inotify limits");
     }
+
+    @Test
+    void theKernelsDefaultInotifyLimitIsNoProblem() throws Exception {
+        write("sys/fs/inotify/max_user_instances", "128\n");
+        new LinuxPlatform(proc).checkHost(new DoctorReportPrinter(lines::add), true, false, proc);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("inotify"))
+                .singleElement()
+                .asString()
+                .doesNotStartWith("FIX");
+    }
 }

@@ -159,7 +159,8 @@ public record ClusterNamespaces(List<String> options) {
             var setting = fix.split("=", 2);
             var current = firstLine(settings.resolve(setting[0].replace('.', '/')));
             if (current.isPresent() && current.get().equals("0") != setting[1].equals("0")) {
-                return "allow them with sudo sysctl " + fix;
+                return "allow them with echo %s | sudo tee -a /etc/sysctl.d/60-kaptan.conf && sudo sysctl --system"
+                        .formatted(fix);
             }
         }
         return "if this is a container, start it with --security-opt seccomp=unconfined"

@@ -28,7 +28,9 @@ final class HeapOptions {
                     "-XX:MaxGCPauseMillis=100",
                     "-XX:MinHeapFreeRatio=20",
                     "-XX:MaxHeapFreeRatio=50",
-                    "-XX:InitiatingHeapOccupancyPercent=70",
+                    Runtime.version().feature() < 27
+                            ? "-XX:InitiatingHeapOccupancyPercent=70"
+                            : "-XX:G1IHOP=70",
                     // G1 scales this goal down for a heap far below its limit, and expands a heap
                     // that misses it. The pauses of one mixed collection must not be enough.
                     "-XX:GCTimeRatio=1",

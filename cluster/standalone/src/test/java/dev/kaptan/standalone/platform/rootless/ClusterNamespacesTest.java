@@ -15,11 +15,10 @@ import java.util.List;
 class ClusterNamespacesTest {
     @ParameterizedTest
     @CsvSource({
-        "kernel/apparmor_restrict_unprivileged_userns, 1, sysctl"
-                + " kernel.apparmor_restrict_unprivileged_userns=0",
+        "kernel/apparmor_restrict_unprivileged_userns, 1, userns=0 | sudo tee -a /etc/sysctl.d/",
         "kernel/apparmor_restrict_unprivileged_userns, 0, if this is a container",
-        "kernel/unprivileged_userns_clone, 0, sysctl kernel.unprivileged_userns_clone=1",
-        "user/max_user_namespaces, 0, sysctl user.max_user_namespaces=",
+        "kernel/unprivileged_userns_clone, 0, echo kernel.unprivileged_userns_clone=1",
+        "user/max_user_namespaces, 0, echo user.max_user_namespaces=",
         "user/max_user_namespaces, 96345, if this is a container"
     })
     void theRemedyNamesTheSettingThatDeniesNamespaces(
