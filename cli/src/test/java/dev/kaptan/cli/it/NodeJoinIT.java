@@ -136,7 +136,7 @@ class NodeJoinIT {
         var printed = first.kaptan("token", "create");
         // Docker's containers would run in the outer host's network.
         var joined = second.tryJoin(printed, "--token", "--engine=embedded", "--no-autostart");
-        assertThat(joined.orThrow()).contains("2 of 2 nodes ready");
+        assertThat(joined.orThrow()).contains("2 of 2 nodes ready").doesNotContain("unproven");
         awaitReady(first, second, "True");
     }
 
@@ -182,5 +182,40 @@ class NodeJoinIT {
                         "-o",
                         "jsonpath={.items[*].metadata.name}");
         return new TreeSet<>(Arrays.asList(names.split(" ")));
+    }
+
+    @Test
+    void aJoinNamesTheRuleThatDropsThePacketsOfPods() {
+        try (var first = new SimulatedHost("first", "192.0.2.1", scratch.resolve("1"));
+                var second = new SimulatedHost("second", "192.0.2.2", scratch.resolve("2"))) {
+            first.wireTo(second);
+            first.kaptan(
+                    "up", "--engine", "embedded", "--apiserver-advertise-address", first.address());
+            second.shell(
+                    "nft 'add table ip site; add chain ip site guard { type filter hook forward"
+                            + " priority 0; tcp dport 80 drop; }'");
+
+            var joined =
+                    second.tryJoin(
+                            first.kaptan("token", "create"),
+                            "--token",
+                            "--engine=embedded",
+                            "--no-autostart");
+
+            var rule =
+                    "the chain guard of the table ip site drops them by its rule tcp dport 80 drop";
+            assertThat(joined.orThrow())
+                    .contains("do not reach the Pods on " + second.name(), rule);
+            assertThat(first.kaptan("status")).contains(rule);
+
+            second.shell("nft delete table ip site");
+            TestCluster.eventually(
+                    "the warning ends",
+                    LONG,
+                    () -> first.kaptan("status"),
+                    status -> !status.contains("do not reach"));
+            assertThat(first.kubectl("get", "pods", "-n", "kube-system"))
+                    .doesNotContain("pod-traffic");
+        }
     }
 }

@@ -122,7 +122,7 @@ public final class JoinedNodeRunner {
             stop.extendTimeout(node.agent().extraShutdownTimeout());
             stop.runUntilStopped(() -> {
                 started.await();
-                awaitReady(files, member, start)
+                awaitReady(directory, files, member, start)
                         .add(EngineNotices.notice(directory))
                         .announce(directory, false);
             });
@@ -175,7 +175,7 @@ public final class JoinedNodeRunner {
      * why the node is not ready.
      */
     private static StartupReport awaitReady(
-            NodeCredentials files, JoinedNodeConfig member, Instant start)
+            Path directory, NodeCredentials files, JoinedNodeConfig member, Instant start)
             throws InterruptedException {
         var deadline = Deadline.in(READY_TIMEOUT);
         var reason = "it has not reported its status yet";
@@ -191,14 +191,21 @@ public final class JoinedNodeRunner {
                                     : ClusterReadiness.since(start, List.of(node)).nodes();
                     if (!reports.isEmpty() && reports.getFirst().ready()) {
                         var all = new ClusterReadiness(reports).withOtherHosts(client);
-                        return new StartupReport()
-                                .add(
-                                        "Node %s of %s is ready: %s.%n"
-                                                        .formatted(
-                                                                member.node(),
-                                                                member.server(),
-                                                                all.count())
-                                                + reports.getFirst().warningLine());
+                        var ready =
+                                new StartupReport()
+                                        .add(
+                                                "Node %s of %s is ready: %s.%n"
+                                                                .formatted(
+                                                                        member.node(),
+                                                                        member.server(),
+                                                                        all.count())
+                                                        + reports.getFirst().warningLine());
+                        if (!reports.getFirst().simulated()) {
+                            new PodTrafficProbe(client, directory, member.node())
+                                    .awaitResult(start)
+                                    .ifPresent(ready::warn);
+                        }
+                        return ready;
                     }
                     reason = reports.isEmpty() ? reason : reports.getFirst().reason();
                 } catch (KubernetesClientException e) {

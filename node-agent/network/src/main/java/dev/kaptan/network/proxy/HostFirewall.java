@@ -4,11 +4,15 @@ import dev.kaptan.helpers.net.IpFamily;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,9 +113,21 @@ public record HostFirewall(PrivilegedHostAccess host, String table, String podNe
                 || host.run(chain.command("insert", "rule", rule));
     }
 
+    /** Docker puts its bridges into a zone of firewalld that accepts their traffic. */
     private boolean namesPodNetwork(Chain chain) throws InterruptedException {
-        return read(List.of("nft", "list", "table", chain.family(), chain.table()))
-                .contains(podNetwork);
+        var rules = read(List.of("nft", "list", "table", chain.family(), chain.table()));
+        return rules.contains(podNetwork)
+                || bridge().filter(name -> rules.contains('"' + name + '"')).isPresent();
+    }
+
+    private Optional<String> bridge() {
+        try {
+            var address = InetAddress.ofLiteral(ProxySettings.bridgeAddress(podNetwork));
+            return Optional.ofNullable(NetworkInterface.getByInetAddress(address))
+                    .map(NetworkInterface::getName);
+        } catch (SocketException e) {
+            return Optional.empty();
+        }
     }
 
     /** Removes the rules, if any. */

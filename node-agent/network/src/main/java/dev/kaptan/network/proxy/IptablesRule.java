@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An accept rule in a chain of iptables' filter table. */
+/** An accept rule in a chain of iptables. */
 public final class IptablesRule {
 
     private static final Logger LOG = LoggerFactory.getLogger(IptablesRule.class);
@@ -18,6 +18,9 @@ public final class IptablesRule {
      * Docker did not forward itself.
      */
     public static final String DOCKER_USER = "DOCKER-USER";
+
+    /** The raw table's chain, where Docker 28 drops what other hosts route to a container. */
+    public static final String RAW_PREROUTING = "PREROUTING";
 
     private final PrivilegedHostAccess host;
     private final String program;
@@ -73,6 +76,9 @@ public final class IptablesRule {
 
     private boolean run(String action, List<String> options) throws InterruptedException {
         var command = new ArrayList<>(List.of(program, "-w", action, chain));
+        if (chain.equals(RAW_PREROUTING)) {
+            command.addAll(List.of("-t", "raw"));
+        }
         command.addAll(options);
         return host.run(command);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Applies a {@link PodRoutePlan} to the host: nftables rules, routes and the VXLAN device. */
 final class HostRouteProgrammer {
@@ -34,7 +35,7 @@ final class HostRouteProgrammer {
 
     private final PrivilegedHostAccess host;
     private final InterHostNftTable table;
-    private final IptablesRule firewall;
+    private final List<IptablesRule> firewall;
     private final String device;
 
     /** The Pod CIDRs that have a route, or null before the first sync. */
@@ -50,15 +51,18 @@ final class HostRouteProgrammer {
         this.device = VxlanTunnel.device(serviceTable, table.family());
     }
 
-    /** Returns the firewall exception for traffic from other cluster hosts to Pods. */
-    private static IptablesRule firewall(PrivilegedHostAccess host, InterHostNftTable table) {
+    /** Returns the firewall exceptions for traffic from other cluster hosts to Pods. */
+    private static List<IptablesRule> firewall(PrivilegedHostAccess host, InterHostNftTable table) {
         var marked = NftSyntax.FROM_OTHER_NODE + "/" + NftSyntax.FROM_OTHER_NODE;
-        return new IptablesRule(
-                host,
-                table.family(),
-                IptablesRule.DOCKER_USER,
-                table.name(),
-                List.of("-m", "mark", "--mark", marked));
+        return Stream.of(IptablesRule.DOCKER_USER, IptablesRule.RAW_PREROUTING)
+                .map(chain ->
+                        new IptablesRule(
+                                host,
+                                table.family(),
+                                chain,
+                                table.name(),
+                                List.of("-m", "mark", "--mark", marked)))
+                .toList();
     }
 
     /**
@@ -101,7 +105,9 @@ final class HostRouteProgrammer {
             }
         }
         if (!desired.isEmpty()) {
-            firewall.install();
+            for (var rule : firewall) {
+                rule.install();
+            }
         }
         return routeErrors;
     }
@@ -180,7 +186,9 @@ final class HostRouteProgrammer {
                         "proto",
                         PROTOCOL));
         host.run(delete(VxlanTunnel.device(serviceTable, table.family())));
-        firewall(host, table).remove();
+        for (var rule : firewall(host, table)) {
+            rule.remove();
+        }
         host.runNft(table.remove());
     }
 }

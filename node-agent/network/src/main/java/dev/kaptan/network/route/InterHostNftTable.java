@@ -24,7 +24,7 @@ record InterHostNftTable(String name, String podNetwork) {
               set far_pods { type ipv4_addr; flags interval; elements = { %3$s }; }
               set machines { type ipv4_addr;%4$s }
               chain prerouting {
-                type filter hook prerouting priority mangle
+                type filter hook prerouting priority raw - 1
                 ip daddr %2$s ip saddr @far_pods meta mark set meta mark or %5$s
                 ip daddr %2$s ip saddr @machines meta mark set meta mark or %5$s
               }

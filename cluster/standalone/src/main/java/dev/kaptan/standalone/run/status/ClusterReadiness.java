@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -99,8 +98,12 @@ public record ClusterReadiness(List<NodeReport> nodes) {
                     ready,
                     ready ? "" : condition.getMessage(),
                     runtime != null && runtime.startsWith(SIMULATED),
-                    Objects.requireNonNullElse(
-                            NetworkRulesCondition.message(node.getStatus().getConditions()), ""),
+                    Stream.concat(
+                                    Stream.ofNullable(
+                                            NetworkRulesCondition.message(
+                                                    node.getStatus().getConditions())),
+                                    PodTrafficCondition.BLOCKED.on(node).stream())
+                            .collect(Collectors.joining("; ")),
                     message(node, LimitsCondition.TYPE),
                     message(node, SingleUserCondition.TYPE));
         }
