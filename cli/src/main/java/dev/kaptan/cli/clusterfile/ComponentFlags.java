@@ -7,6 +7,7 @@ import dev.kaptan.standalone.datadir.ClusterSetting;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -50,6 +51,11 @@ record ComponentFlags(OptionsBuilder options) {
                     "kaptan.agent.",
                     """
                     max-pods=max-pods allowed-unsafe-sysctls=allowed-unsafe-sysctls seccomp-default=seccomp-default
+                    pod-max-pids=pod-pids-limit pod-pids-limit=pod-pids-limit
+                    eviction-minimum-reclaim=node-pressure.eviction-minimum-reclaim
+                    eviction-pressure-transition-period=node-pressure.eviction-pressure-transition-period
+                    shutdown-grace-period=shutdown.grace-period
+                    shutdown-grace-period-critical-pods=shutdown.grace-period-critical-pods
                     container-log-max-files=container-log-max-files sync-frequency=sync-frequency
                     eviction-hard=node-pressure.eviction-hard eviction-soft=node-pressure.eviction-soft
                     image-gc-high-threshold=node-pressure.image-gc-high-threshold-percent
@@ -65,8 +71,8 @@ record ComponentFlags(OptionsBuilder options) {
                     authorization-mode=(Node,RBAC|RBAC,Node|Webhook) | authentication-token-webhook=true
                     | allow-privileged=true | enable-aggregator-routing=true | enable-bootstrap-token-auth=true
                     | service-node-port-range=30000-32767 | service-account-(signing-)?key-file=/etc/kubernetes/pki/sa\\.(key|pub)
-                    | (server-tls-bootstrap|rotate-(server-)?certificates)=true | cluster-domain=cluster\\.local
-                    | fail-swap-on=false | read-only-port=0
+                    | (server-tls-bootstrap|rotate-(server-)?certificates)=true | (cpu|topology)-manager-policy=none
+                    | secrets-encryption=true | fail-swap-on=false | read-only-port=0
                     """,
                     Pattern.COMMENTS);
 
@@ -77,7 +83,9 @@ record ComponentFlags(OptionsBuilder options) {
                     v | vmodule | profiling | bind-address | address | leader-elect.* | kube-api-(qps|burst)
                     | listen-metrics-urls | metrics-bind-address | unsafe-no-fsync | conntrack.* | cgroup-(driver|root)
                     | serialize-image-pulls | max-parallel-image-pulls | registry-(pull-)?(qps|burst) | audit-log-maxage
-                    | housekeeping-interval | etcd-expose-metrics | debug
+                    | concurrent-.* | event-(qps|burst|record-qps) | node-monitor-period | node-status-update-frequency
+                    | (secure-)?port | healthz-(bind-address|port) | logging(-format)? | runtime-request-timeout
+                    | protect-kernel-defaults | fail-cgroup-?v1 | audit-log-(format|compress) | housekeeping-interval | etcd-expose-metrics | debug
                     """,
                     Pattern.COMMENTS);
 
@@ -131,7 +139,23 @@ record ComponentFlags(OptionsBuilder options) {
         translate(CONTROLLERS, flag, value, field);
     }
 
-    /** Takes a flag of the scheduler, etcd or kube-proxy. */
+    void clusterDomain(String domain, FileField field) {
+        if (!domain.equals("cluster.local")) {
+            set("kaptan.agent.cluster-domain", domain, field);
+            options.add(ClusterSetting.TLS_SAN, "kubernetes.default.svc." + domain, field);
+        }
+    }
+
+    /** All but these only choose and tune the means of kube-proxy. */
+    void kubeProxy(String flag, String value, FileField field) {
+        if (flag.matches("feature-gates|node-?port-addresses|masquerade-all")) {
+            other(flag, value, field);
+        } else {
+            field.note("has no effect: Kaptan's service proxy uses nftables");
+        }
+    }
+
+    /** Takes a flag that has no equivalent, such as one of the scheduler. */
     void other(String flag, String value, FileField field) {
         translate(Map.of(), flag, value, field);
     }
@@ -149,6 +173,19 @@ record ComponentFlags(OptionsBuilder options) {
             case "register-with-taints", "node-taint" ->
                     items.forEach(
                             taint -> options.add(ClusterSetting.NODE_TAINT, taint, node, field));
+            case "cluster-domain" -> clusterDomain(value, field);
+            case "authorization-mode" ->
+                    field.note("has no effect: the node always authorizes its clients");
+            case "kube-reserved", "system-reserved" ->
+                    field.note(
+                            "has no effect: kaptan.agent.reserved-memory reserves for all nodes");
+            case "container-log-max-size" ->
+                    set(
+                            "kaptan.agent." + flag,
+                            value.replaceFirst("i$", "").toLowerCase(Locale.ROOT),
+                            field);
+            case "eviction-minimum-reclaim" ->
+                    translate(KUBELET, flag, value.replace('<', '='), field);
             default -> {
                 if (KUBELET.containsKey(flag)) {
                     field.note("applies to all nodes");

@@ -4,13 +4,20 @@ import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.client.manifest.FieldLineLocator;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.FileLimit;
 
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,6 +69,26 @@ record FileField(
                     report);
         } catch (MalformedBodyException e) {
             refuse("is not YAML: " + e.getMessage());
+            return with(MissingNode.getInstance());
+        }
+    }
+
+    /** Reads the TOML in a text that this field holds or names. */
+    FileField toml(String text) {
+        try {
+            return with(TomlMapper.shared().readTree(text));
+        } catch (JacksonException e) {
+            refuse("is not TOML: " + e.getOriginalMessage());
+            return with(MissingNode.getInstance());
+        }
+    }
+
+    /** Returns the text of a file that this field names, as a value in its place. */
+    FileField contentOf(Path file) {
+        try {
+            return with(StringNode.valueOf(FileLimit.SETTINGS.readString(file)));
+        } catch (IOException e) {
+            refuse("cannot be read: " + FileErrors.message(e));
             return with(MissingNode.getInstance());
         }
     }

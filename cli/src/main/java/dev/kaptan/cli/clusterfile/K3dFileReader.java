@@ -27,7 +27,15 @@ final class K3dFileReader {
     private static final Pattern PORTS =
             Pattern.compile(
                     "(?:([\\d.]+):(?=.*:))?(?:(\\d{1,5})(?:-\\d+)?:)?(\\d{1,5})(?:-(\\d{1,5}))?(/\\w+)?");
-    private static final String MANIFESTS = "/var/lib/rancher/k3s/server/manifests";
+
+    /** k3d's short names for paths of a node. */
+    private static final Map<String, String> SHORTCUTS =
+            Map.of(
+                    "k3s-storage", MountReader.K3S_STORAGE,
+                    "k3s-manifests", MountReader.K3S_MANIFESTS,
+                    "k3s-manifests-custom", MountReader.K3S_MANIFESTS + "/custom",
+                    "k3s-registry-config", MountReader.K3S_REGISTRIES);
+
     private static final String OF_DOCKER = "has no effect: Kaptan's nodes are not containers";
     private static final int MAX_RANGE = 100;
     private static final int FIRST_NODE_PORT = 30_000;
@@ -74,14 +82,46 @@ final class K3dFileReader {
         options.addIfSet(ClusterSetting.TLS_SAN, api.get("host"));
         Stream.of("network", "subnet", "token", "labels")
                 .forEach(key -> file.get(key).note(OF_DOCKER));
-        file.get("env").refuseIfSet("Kaptan's nodes have the environment of kaptan up");
-        file.get("files").refuseIfSet("Kaptan's nodes have the files of the host");
-        file.get("hostAliases")
-                .refuseIfSet("add the names to the host, whose DNS the cluster uses");
+        file.get("env").note("has no effect: Kaptan's nodes have the environment of kaptan up");
+        file.get("files").items().forEach(this::readFile);
+        addHost("host-gateway host.k3d.internal", file);
+        for (var alias : file.get("hostAliases").items()) {
+            var address = alias.keys("ip hostnames").get("ip").text();
+            alias.get("hostnames")
+                    .items()
+                    .forEach(name -> addHost(address + " " + name.text(), name));
+        }
         file.get("volumes").items().forEach(this::readVolume);
         file.get("ports").items().forEach(this::readPort);
         readRegistries(file.get("registries").keys("create use config"));
         readOptions(file.get("options").keys("k3d k3s kubeconfig runtime"));
+    }
+
+    private void addHost(String line, FileField field) {
+        options.append("kaptan.agent.service-proxy.dns-hosts", line, field);
+    }
+
+    private static String expandShortcut(String target) {
+        var parts = target.split("/", 2);
+        return SHORTCUTS.getOrDefault(parts[0], parts[0])
+                + (parts.length > 1 ? "/" + parts[1] : "");
+    }
+
+    /** As in k3d, the source is relative to the cluster file. */
+    private void readFile(FileField entry) {
+        var source = entry.keys("description source destination nodeFilters").get("source");
+        var file =
+                source.text().contains("\n")
+                        ? null
+                        : Path.of(entry.report().file()).resolveSibling(source.text());
+        if (file == null || !Files.isRegularFile(file)) {
+            source.refuse("is not supported: it must name a file");
+            return;
+        }
+        var target = expandShortcut(entry.get("destination").text());
+        nodesOf(entry)
+                .forEach(
+                        node -> options.mounts().read(file.toString(), target, true, node, source));
     }
 
     private static List<String> names(String prefix, int count) {
@@ -133,14 +173,18 @@ final class K3dFileReader {
     private void readVolume(FileField entry) {
         var volume = entry.keys("volume nodeFilters").get("volume");
         var parts = volume.text().split(":", -1);
-        var target = parts[Math.min(1, parts.length - 1)];
-        if (!parts[0].contains("/")) {
-            volume.refuse("is not supported: Kaptan's nodes cannot mount a Docker volume");
-        } else if (Path.of(target).startsWith(MANIFESTS) && Files.isDirectory(Path.of(parts[0]))) {
-            options.add(ClusterSetting.MANIFESTS, parts[0], volume);
+        var target = expandShortcut(parts[Math.min(1, parts.length - 1)]);
+        if (parts[0].matches("\\w[-\\w.]*") && !MountReader.isState(Path.of(target))) {
+            if (target.equals(MountReader.K3S_STORAGE)) {
+                volume.note("has no effect: claims are in the data directory");
+            } else {
+                volume.refuse("is not supported: Kaptan's nodes cannot mount a Docker volume");
+            }
         } else {
             boolean readOnly = parts.length > 2 && List.of(parts[2].split(",")).contains("ro");
-            nodesOf(entry).forEach(node -> options.mount(parts[0], target, readOnly, node, volume));
+            nodesOf(entry)
+                    .forEach(node ->
+                            options.mounts().read(parts[0], target, readOnly, node, volume));
         }
     }
 
@@ -179,13 +223,13 @@ final class K3dFileReader {
     private void readRegistries(FileField registries) {
         var create = registries.get("create");
         if (create.value().isObject() || create.flag()) {
-            var port = create.get("hostPort").textOr("5000");
+            var port = create.get("hostPort").textOr("random").replace("random", "5000");
             options.add(ClusterSetting.LOCAL_REGISTRY, port, create);
             if (create.value().isObject()) {
                 create.keys("name host hostPort proxy volumes image enforcePortMatch");
-                create.get("proxy").refuseIfSet("use --registry-mirror");
+                create.get("proxy").note("has no effect: the local registry caches nothing");
                 create.get("volumes")
-                        .refuseIfSet("the registry keeps its images in the data directory");
+                        .note("has no effect: the registry keeps its images in the data directory");
                 create.get("image")
                         .note("has no effect: the local registry is CNCF Distribution 2");
                 Stream.of("5000", port)
@@ -201,23 +245,19 @@ final class K3dFileReader {
             alias(used.text(), used.text().replaceFirst(".*:", ""), used);
         }
         var config = registries.get("config");
-        if (config.text().contains("\n")) {
-            var inline = config.embeddedYaml().keys("mirrors configs");
-            options.mirrors(inline.get("mirrors"));
-            inline.get("configs")
-                    .refuseIfSet("put them into registries.yaml in the data directory");
-        } else {
-            config.refuseIfSet("copy that file to registries.yaml in the data directory");
+        if (!config.text().isEmpty()) {
+            options.registries()
+                    .readK3s(
+                            config.text().contains("\n")
+                                    ? config
+                                    : config.contentOf(Path.of(config.text())),
+                            servers.getFirst());
         }
     }
 
-    /** Lets images keep the name that a registry has in k3d's network. */
     private void alias(String registry, String localPort, FileField field) {
         if (!field.text().isEmpty()) {
-            options.add(
-                    ClusterSetting.REGISTRY_MIRROR,
-                    registry + "=http://localhost:" + localPort,
-                    field);
+            options.registries().alias(registry, localPort, field);
         }
     }
 
@@ -282,8 +322,9 @@ final class K3dFileReader {
                             field);
             case "kube-controller-manager-arg" ->
                     flags.controllerManager(inner.getFirst(), inner.getLast(), field);
-            case "kube-scheduler-arg", "kube-proxy-arg", "etcd-arg" ->
-                    flags.other(inner.getFirst(), inner.getLast(), field);
+            case "kube-proxy-arg" -> flags.kubeProxy(inner.getFirst(), inner.getLast(), field);
+            case "cluster-domain" -> flags.clusterDomain(value, field);
+            case "kube-scheduler-arg" -> flags.other(inner.getFirst(), inner.getLast(), field);
             case "disable-kube-proxy" ->
                     options.disableNetwork(
                             BuiltInComponent.KUBE_PROXY, servers.size() + agents.size(), field);
@@ -299,6 +340,13 @@ final class K3dFileReader {
                     "disable-cloud-controller",
                     "cluster-init",
                     "snapshotter",
+                    "etcd-arg",
+                    "flannel-iface",
+                    "prefer-bundled-bin",
+                    "egress-selector-mode",
+                    "embedded-registry",
+                    "https-listen-port",
+                    "token",
                     "write-kubeconfig-mode" ->
                     field.note("has no effect: it configures a part of k3s");
             default -> flags.other(flag, value, field);

@@ -4,9 +4,7 @@ import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.PortMapping;
 
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.MissingNode;
-import tools.jackson.dataformat.toml.TomlMapper;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,6 +28,14 @@ record KindFileReader(OptionsBuilder options) {
                     "max_concurrent_downloads",
                     "sandbox_image",
                     "SystemdCgroup",
+                    "systemd_cgroup",
+                    "restrict_oom_score_adj",
+                    "image_pull_progress_timeout",
+                    "use_local_image_pull",
+                    "tolerate_missing_hugetlb_controller",
+                    "enable_unprivileged_ports",
+                    "enable_unprivileged_icmp",
+                    "metrics",
                     "debug");
 
     void read(FileField file) {
@@ -44,9 +50,9 @@ record KindFileReader(OptionsBuilder options) {
         nodes.forEach(this::readNode);
         boolean first = true;
         for (var node : nodes.entrySet()) {
-            var patches = new KubeadmPatchReader(options, node.getKey(), first);
-            patches.read(file);
-            patches.read(node.getValue());
+            var patches = new KubeadmPatchReader(options, node.getKey(), first, nodes.size());
+            patches.read(file, false);
+            patches.read(node.getValue(), true);
             first = false;
         }
         readNetworking(file.get("networking"), nodes.size());
@@ -57,7 +63,10 @@ record KindFileReader(OptionsBuilder options) {
         file.get("runtimeConfig")
                 .entries()
                 .forEach((api, on) -> flags.runtimeConfig(api, on.flag(), on));
-        file.get("containerdConfigPatches").items().forEach(this::readContainerdPatch);
+        var firstNode = nodes.keySet().stream().findFirst().orElse("");
+        file.get("containerdConfigPatches")
+                .items()
+                .forEach(patch -> readContainerd("", patch.toml(patch.text()), firstNode));
         file.get("containerdConfigPatchesJSON6902").refuseIfSet("use containerdConfigPatches");
     }
 
@@ -91,12 +100,13 @@ record KindFileReader(OptionsBuilder options) {
         options.labels(node.get("labels"), name);
         for (var mount : node.get("extraMounts").items()) {
             mount.keys("hostPath containerPath readOnly selinuxRelabel propagation");
-            options.mount(
-                    mount.get("hostPath").text(),
-                    mount.get("containerPath").text(),
-                    mount.get("readOnly").flag(),
-                    name,
-                    mount);
+            options.mounts()
+                    .read(
+                            mount.get("hostPath").text(),
+                            mount.get("containerPath").text(),
+                            mount.get("readOnly").flag(),
+                            name,
+                            mount);
         }
         for (var port : node.get("extraPortMappings").items()) {
             port.keys("containerPort hostPort listenAddress protocol");
@@ -137,26 +147,16 @@ record KindFileReader(OptionsBuilder options) {
         }
     }
 
-    private void readContainerdPatch(FileField patch) {
-        try {
-            readContainerd("", patch.with(TomlMapper.shared().readTree(patch.text())));
-        } catch (JacksonException e) {
-            patch.refuse("is not TOML: " + e.getOriginalMessage());
-        }
-    }
-
-    private void readContainerd(String key, FileField field) {
+    private void readContainerd(String key, FileField field, String node) {
         if (key.equals("mirrors")) {
-            options.mirrors(field);
+            options.registries().readMirrors(field);
         } else if (key.equals("configs")) {
-            field.refuseIfSet(
-                    "put a registry's credentials and TLS settings into registries.yaml in the data"
-                            + " directory");
+            options.registries().readConfigs(field, node);
         } else if (CONTAINERD_INTERNALS.contains(key)) {
             field.note("has no effect: Kaptan configures its engine itself");
         } else if (field.value().isObject()) {
-            field.entries().forEach(this::readContainerd);
-        } else {
+            field.entries().forEach((inner, value) -> readContainerd(inner, value, node));
+        } else if (field.isSet()) {
             field.refuse("is not supported: Kaptan configures its engine itself");
         }
     }

@@ -1,6 +1,9 @@
 package dev.kaptan.cli.clusterfile;
 
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.standalone.datadir.ClusterSetting;
+
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -12,41 +15,83 @@ import java.util.stream.Collectors;
  * Reads one node's view of kind's {@code kubeadmConfigPatches}. As in kind, the first node reads
  * all of them but a JoinConfiguration, and the others only that.
  */
-record KubeadmPatchReader(OptionsBuilder options, String node, boolean first) {
+record KubeadmPatchReader(OptionsBuilder options, String node, boolean first, int nodes) {
     private static final List<String> TYPE_FIELDS = List.of("kind", "apiVersion", "metadata");
+
+    private static final String COMPONENT_KEYS = "extraArgs extraVolumes extraEnvs";
 
     private ComponentFlags flags() {
         return new ComponentFlags(options);
     }
 
-    void read(FileField parent) {
+    /**
+     * @param own whether the patches are this node's alone
+     */
+    void read(FileField parent, boolean own) {
         for (var item : parent.get("kubeadmConfigPatches").items()) {
             var patch = item.embeddedYaml();
             var kind = patch.get("kind").text();
-            if (!kind.matches("(Init|Join|Cluster|Kubelet|KubeProxy)Configuration")) {
-                patch.get("kind").refuse("must be one of kubeadm's configurations");
-            } else if (first != kind.equals("JoinConfiguration")) {
-                patch.entries()
-                        .forEach((key, field) -> {
-                            if (!TYPE_FIELDS.contains(key)) {
-                                read(kind, key, field);
-                            }
-                        });
+            if (applies(kind, patch.get("apiVersion").text(), own, item)) {
+                read(kind, patch);
             }
         }
-        if (first) {
-            parent.get("kubeadmConfigPatchesJSON6902").items().forEach(this::readJsonPatch);
+        for (var item : parent.get("kubeadmConfigPatchesJSON6902").items()) {
+            var kind = item.get("kind").text();
+            var apiVersion = item.get("group").text() + "/" + item.get("version").text();
+            if (applies(kind, apiVersion, own, item)) {
+                item.get("patch").embeddedYaml().items().forEach(each -> readOperation(kind, each));
+            }
         }
     }
 
-    private void readJsonPatch(FileField item) {
-        for (var operation : item.get("patch").embeddedYaml().items()) {
-            if (operation.get("path").text().equals("/apiServer/certSANs/-")) {
-                options.addIfSet(ClusterSetting.TLS_SAN, operation.get("value"));
-            } else {
-                operation.get("path").refuse("is not supported: use kubeadmConfigPatches");
-            }
+    /** kind applies a patch to the documents of its kind, and of its version if it has one. */
+    private boolean applies(String kind, String apiVersion, boolean own, FileField patch) {
+        var versions =
+                switch (kind) {
+                    case "InitConfiguration", "JoinConfiguration", "ClusterConfiguration" ->
+                            "kubeadm\\.k8s\\.io/v1beta[34]";
+                    case "KubeletConfiguration" -> "kubelet\\.config\\.k8s\\.io/v1beta1";
+                    case "KubeProxyConfiguration" -> "kubeproxy\\.config\\.k8s\\.io/v1alpha1";
+                    default -> null;
+                };
+        if (versions == null || !(apiVersion.isEmpty() || apiVersion.matches(versions))) {
+            patch.note("has no effect, as in kind: no configuration has its kind and version");
+            return false;
         }
+        boolean read = first != kind.equals("JoinConfiguration");
+        if (!read && own) {
+            patch.note("has no effect, as in kind: this node reads no " + kind);
+        }
+        return read;
+    }
+
+    private void read(String kind, FileField patch) {
+        patch.entries()
+                .forEach((key, field) -> {
+                    if (!TYPE_FIELDS.contains(key)) {
+                        read(kind, key, field);
+                    }
+                });
+    }
+
+    /** Reads an operation of RFC 6902 as the merge patch that adds its value. */
+    private void readOperation(String kind, FileField operation) {
+        if (!operation.get("op").text().matches("add|replace")) {
+            operation.get("op").refuse("is not supported: use add or replace");
+            return;
+        }
+        var value = operation.get("value").value();
+        for (var step :
+                List.of(operation.get("path").text().replaceFirst("^/", "").split("/"))
+                        .reversed()) {
+            value =
+                    step.matches("-|\\d+")
+                            ? JsonNodeFactory.instance.arrayNode().add(value)
+                            : JsonNodeFactory.instance
+                                    .objectNode()
+                                    .set(step.replace("~1", "/"), value);
+        }
+        read(kind, operation.with(value));
     }
 
     private void read(String kind, String key, FileField field) {
@@ -56,35 +101,51 @@ record KubeadmPatchReader(OptionsBuilder options, String node, boolean first) {
             case "ClusterConfiguration.apiServer" -> readApiServer(field);
             case "ClusterConfiguration.controllerManager" ->
                     forEachFlag(
-                            field.keys("extraArgs").get("extraArgs"),
+                            field.keys(COMPONENT_KEYS).get("extraArgs"),
                             (flag, value) -> flags().controllerManager(flag, value.text(), value));
-            case "ClusterConfiguration.scheduler" -> readOtherFlags(field.keys("extraArgs"));
-            case "ClusterConfiguration.etcd" -> {
-                var local = field.keys("local").get("local").keys("extraArgs dataDir");
-                local.get("dataDir").note("has no effect: the store is in the data directory");
-                readOtherFlags(local);
-            }
-            case "ClusterConfiguration.imageRepository" ->
-                    field.note("has no effect: the control plane needs no images");
+            case "ClusterConfiguration.scheduler" -> readOtherFlags(field.keys(COMPONENT_KEYS));
+            case "ClusterConfiguration.etcd" ->
+                    field.keys("local").note("has no effect: Kaptan has a store of its own");
+            case "ClusterConfiguration.imageRepository", "ClusterConfiguration.dns" ->
+                    field.note("has no effect: the control plane and DNS need no images");
+            case "ClusterConfiguration.clusterName",
+                    "ClusterConfiguration.kubernetesVersion",
+                    "ClusterConfiguration.controlPlaneEndpoint",
+                    "InitConfiguration.localAPIEndpoint",
+                    "InitConfiguration.timeouts",
+                    "JoinConfiguration.timeouts" ->
+                    field.note("has no effect: kubeadm does not set up Kaptan");
+            case "InitConfiguration.skipPhases", "JoinConfiguration.skipPhases" ->
+                    field.items().forEach(this::skipPhase);
             case "ClusterConfiguration.networking" -> {
                 field.keys("podSubnet serviceSubnet dnsDomain");
                 options.subnets(field);
-                flags().other(
-                                "cluster-domain",
+                flags().clusterDomain(
                                 field.get("dnsDomain").textOr("cluster.local"),
                                 field.get("dnsDomain"));
             }
             case "KubeletConfiguration.featureGates", "KubeProxyConfiguration.featureGates" ->
                     field.entries().forEach((gate, on) -> flags().featureGate(gate, on.flag(), on));
-            case "KubeProxyConfiguration.mode" ->
-                    field.note("has no effect: Kaptan's service proxy uses nftables");
+
             default -> {
                 if (kind.equals("KubeletConfiguration")) {
                     flags().kubelet(flagOf(key), valueOf(field), node, field);
+                } else if (kind.equals("KubeProxyConfiguration")) {
+                    flags().kubeProxy(flagOf(key), valueOf(field), field);
                 } else {
                     flags().other(flagOf(key), valueOf(field), field);
                 }
             }
+        }
+    }
+
+    private void skipPhase(FileField phase) {
+        switch (phase.text()) {
+            case "addon/kube-proxy" ->
+                    options.disableNetwork(BuiltInComponent.KUBE_PROXY, nodes, phase);
+            case "addon", "addon/coredns" ->
+                    phase.refuse("is not supported: Kaptan always serves DNS");
+            default -> phase.note("has no effect: kubeadm does not set up Kaptan");
         }
     }
 
@@ -106,7 +167,9 @@ record KubeadmPatchReader(OptionsBuilder options, String node, boolean first) {
     }
 
     private void readRegistration(FileField registration) {
-        registration.keys("kubeletExtraArgs taints name ignorePreflightErrors imagePullPolicy");
+        registration.keys(
+                "kubeletExtraArgs taints name ignorePreflightErrors imagePullPolicy imagePullSerial"
+                        + " criSocket");
         forEachFlag(
                 registration.get("kubeletExtraArgs"),
                 (flag, value) -> flags().kubelet(flag, value.text(), node, value));
@@ -127,7 +190,7 @@ record KubeadmPatchReader(OptionsBuilder options, String node, boolean first) {
     }
 
     private void readApiServer(FileField server) {
-        server.keys("extraArgs extraVolumes certSANs timeoutForControlPlane");
+        server.keys(COMPONENT_KEYS + " certSANs timeoutForControlPlane");
         server.get("certSANs")
                 .items()
                 .forEach(name -> options.addIfSet(ClusterSetting.TLS_SAN, name));

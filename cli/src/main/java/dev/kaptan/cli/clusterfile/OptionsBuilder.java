@@ -35,25 +35,28 @@ final class OptionsBuilder {
 
     static final int MAX_NODES = 50;
 
-    /** What the software of a node reads, rather than its Pods. */
-    private static final List<String> NODE_SOFTWARE =
-            List.of(
-                    "/etc/containerd /etc/rancher /etc/kubernetes/manifests /etc/cni /opt/cni /etc/ssl /usr/local/share/ca-certificates /var/lib/kubelet /var/lib/rancher /var/local-path-provisioner"
-                            .split(" "));
-
-    private static final List<String> NODE_CACHES = List.of("/var/lib/containerd", "/var/lib/etcd");
     private static final Pattern IMAGE_VERSION =
             Pattern.compile("(.*/)?(kindest/node|rancher/k3s)(:v(\\d+\\.\\d+)\\..*|:latest|)");
 
     private final Path base;
     private final Map<ClusterSetting, String> flags;
     private final Map<ClusterSetting, List<String>> values = new EnumMap<>(ClusterSetting.class);
+    private final MountReader mounts = new MountReader(this);
+    private final RegistryReader registries = new RegistryReader(this);
     private @Nullable String name;
 
     OptionsBuilder(Path base, @Nullable String name, Map<ClusterSetting, String> flags) {
         this.base = base;
         this.name = name;
         this.flags = flags;
+    }
+
+    MountReader mounts() {
+        return mounts;
+    }
+
+    RegistryReader registries() {
+        return registries;
     }
 
     @Nullable String name() {
@@ -107,13 +110,14 @@ final class OptionsBuilder {
     }
 
     /** A file from someone else must not reach into the host unnoticed. */
-    private static void noteExposure(ClusterSetting setting, String item, FileField field) {
+    private void noteExposure(ClusterSetting setting, String item, FileField field) {
         switch (setting) {
             case NODE_MOUNT ->
                     noteMount(
                             NodeMount.parse(NodeScoped.parse(item).value(), Path.of("")).hostPath(),
                             field);
             case MOUNT -> noteMount(Path.of(item), field);
+            case DOCKER_LOGIN -> field.note("lets all Pods pull with the logins of " + item);
             case PLUGINS -> field.note("runs the jars in " + item);
             case PUBLISH -> {
                 var mapping = PortMapping.parse(item);
@@ -132,29 +136,13 @@ final class OptionsBuilder {
         }
     }
 
-    private static void noteMount(Path path, FileField field) {
-        if (Files.exists(path)) {
+    private void noteMount(Path path, FileField field) {
+        if (mounts.missing().contains(path)) {
+            field.note("creates and mounts the host's " + path);
+        } else if (Files.exists(path)) {
             field.note("mounts the host's " + path);
         } else {
             field.refuse("mounts " + path + ", which does not exist");
-        }
-    }
-
-    /** Adds a mount of kind or k3d, unless only the software of their nodes would read it. */
-    void mount(String hostPath, String nodePath, boolean readOnly, String node, FileField field) {
-        if (NODE_CACHES.stream().anyMatch(Path.of(nodePath)::startsWith)) {
-            field.note("has no effect: Kaptan keeps that in its data directory");
-        } else if (NODE_SOFTWARE.stream().anyMatch(Path.of(nodePath)::startsWith)) {
-            field.refuse(
-                    "is not supported: Kaptan's nodes do not read "
-                            + nodePath
-                            + ", and a mount is only for the volumes of Pods");
-        } else {
-            add(
-                    ClusterSetting.NODE_MOUNT,
-                    hostPath + ":" + nodePath + (readOnly ? ":ro" : ""),
-                    node,
-                    field);
         }
     }
 
@@ -229,14 +217,10 @@ final class OptionsBuilder {
 
     /** The address has no effect on the clients of this host, which use loopback. */
     void apiServer(FileField address, FileField port) {
-        if (address.text().equals("0.0.0.0")) {
+        if (!address.text().matches("|127\\.0\\.0\\.1|localhost")) {
             address.note(
                     "is 127.0.0.1 instead: --apiserver-advertise-address opens the cluster to other"
                             + " hosts");
-        } else if (!address.text().matches("|127\\.0\\.0\\.1|localhost")) {
-            address.refuse(
-                    "is not supported: remove it, and pass --apiserver-advertise-address if other"
-                            + " hosts connect");
         }
         if (!port.text().matches("0?|-1|random")) {
             add(ClusterSetting.PORT, port.text(), port);
@@ -248,6 +232,9 @@ final class OptionsBuilder {
         for (var range : ranges.isEmpty() ? new String[0] : ranges.split(",", -1)) {
             if (range.contains(":")) {
                 field.note("has an IPv6 range, which Kaptan derives from the IPv4 range instead");
+            } else if (range.strip().matches(".*/([89]|1[01])")) {
+                field.note("is wider than a cluster needs, which takes its first /12");
+                add(setting, range.strip().replaceFirst("\\d+$", "12"), field);
             } else {
                 add(setting, range.strip(), field);
             }
@@ -265,30 +252,24 @@ final class OptionsBuilder {
         add(ClusterSetting.ENGINE, "embedded", field);
     }
 
-    /** The engine pulls from the host's localhost itself, where kind's nodes need a mirror. */
-    void mirrors(FileField mirrors) {
-        mirrors.entries()
-                .forEach((registry, mirror) -> {
-                    if (registry.matches("(localhost|127\\.0\\.0\\.1)(:\\d+)?")) {
-                        mirror.note("is not needed: the nodes pull from " + registry + " itself");
-                        return;
-                    }
-                    for (var endpoint : mirror.keys("endpoint").get("endpoint").items()) {
-                        var url =
-                                endpoint.text().contains("://")
-                                        ? endpoint.text()
-                                        : "https://" + endpoint.text();
-                        add(ClusterSetting.REGISTRY_MIRROR, registry + "=" + url, endpoint);
-                    }
-                });
-    }
-
     /** Adds the ranges of a {@code networking} section, which kind and kubeadm share. */
     void subnets(FileField networking) {
         var pods = networking.get("podSubnet");
         var services = networking.get("serviceSubnet");
         subnet(ClusterSetting.POD_CIDR, pods.text(), pods);
         subnet(ClusterSetting.SERVICE_CIDR, services.text(), services);
+    }
+
+    /** Adds an item to a property that is a list. */
+    void append(String property, String item, FileField field) {
+        var earlier =
+                ClusterConfig.pairs(values.getOrDefault(ClusterSetting.SET, List.of()))
+                        .get(property);
+        values.getOrDefault(ClusterSetting.SET, new ArrayList<>()).remove(property + "=" + earlier);
+        add(
+                ClusterSetting.SET,
+                property + "=" + (earlier == null ? "" : earlier + ",") + item,
+                field);
     }
 
     void labels(FileField map, String node) {

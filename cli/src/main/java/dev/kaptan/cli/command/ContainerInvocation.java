@@ -5,7 +5,6 @@ import dev.kaptan.cli.command.save.RestoreCommand;
 import dev.kaptan.cli.command.save.SnapshotCommand;
 import dev.kaptan.cli.command.troubleshoot.LogsCommand;
 import dev.kaptan.cli.command.use.ImageCommand;
-import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.admin.ClusterBackup;
 import dev.kaptan.standalone.admin.container.ContainerCluster;
 import dev.kaptan.standalone.engine.ImageLoader;
@@ -21,9 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Runs a command in the container of its cluster. The files that it names are copied in or out. */
 record ContainerInvocation(Invocation invocation) {
@@ -97,8 +94,7 @@ record ContainerInvocation(Invocation invocation) {
                         .filter(each -> each != output && each != passphraseFile)
                         .toList()) {
             for (var file : filesOf(argument)) {
-                try (var content =
-                        file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
+                try (var content = Files.newInputStream(Path.of(file))) {
                     container.upload(content, stage(container, argument, file, arguments));
                 }
             }
@@ -133,18 +129,7 @@ record ContainerInvocation(Invocation invocation) {
             ContainerCluster container, ArgSpec file, String name, List<String> arguments)
             throws IOException, InterruptedException {
         var staged = container.stage(Path.of(name));
-        var prefixes = new ArrayList<>(List.of(""));
-        if (file instanceof OptionSpec option) {
-            Stream.of(option.names()).forEach(each -> prefixes.addAll(List.of(each, each + "=")));
-        }
-        for (int i = arguments.size() - 1; i > 0; i--) {
-            for (var prefix : prefixes) {
-                if (arguments.get(i).equals(prefix + name)) {
-                    arguments.set(i, prefix + staged);
-                    return staged;
-                }
-            }
-        }
-        throw new UserException("give the file " + name + " as an argument of its own");
+        Invocation.replace(arguments, file, name, staged);
+        return staged;
     }
 }

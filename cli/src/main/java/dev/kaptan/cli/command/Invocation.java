@@ -7,6 +7,7 @@ import dev.kaptan.cli.command.use.ImageCommand;
 import dev.kaptan.cli.options.ClusterFileOption;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.cli.options.ConfigFlags;
+import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.admin.BackupKeys;
 import dev.kaptan.standalone.admin.ClusterAccess;
 import dev.kaptan.standalone.admin.ClusterPlace;
@@ -17,6 +18,8 @@ import dev.kaptan.standalone.supervisor.ClusterHandle;
 
 import org.jspecify.annotations.Nullable;
 
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 import java.io.IOException;
@@ -81,6 +84,23 @@ record Invocation(ParseResult parsed) implements ClusterPlace.PendingCommand {
         return kept;
     }
 
+    /** Replaces the name of a file, which is a value of an argument. */
+    static void replace(List<String> arguments, ArgSpec file, String name, String replacement) {
+        var prefixes = new ArrayList<>(List.of(""));
+        if (file instanceof OptionSpec option) {
+            Stream.of(option.names()).forEach(each -> prefixes.addAll(List.of(each, each + "=")));
+        }
+        for (int i = arguments.size() - 1; i > 0; i--) {
+            for (var prefix : prefixes) {
+                if (arguments.get(i).equals(prefix + name)) {
+                    arguments.set(i, prefix + replacement);
+                    return;
+                }
+            }
+        }
+        throw new UserException("give the file " + name + " as an argument of its own");
+    }
+
     /** Returns false if the command needs nothing of its cluster, or the options turn it away. */
     boolean usesCluster() {
         return instance().getClass().isAnnotationPresent(ClusterAccess.class)
@@ -92,9 +112,12 @@ record Invocation(ParseResult parsed) implements ClusterPlace.PendingCommand {
     }
 
     ClusterHandle cluster() throws IOException {
+        return cluster(value("--name"));
+    }
+
+    private ClusterHandle cluster(@Nullable String name) throws IOException {
         var directory = value("--data-dir");
-        return ClusterSelectionOptions.select(
-                value("--name"), directory == null ? null : Path.of(directory));
+        return ClusterSelectionOptions.select(name, directory == null ? null : Path.of(directory));
     }
 
     Stream<ParseResult> levels() {
@@ -119,7 +142,8 @@ record Invocation(ParseResult parsed) implements ClusterPlace.PendingCommand {
             return null;
         }
         var flags = ConfigFlags.specifiedFlags(command.commandSpec());
-        var described = ClusterFile.read(Path.of(file), value("--name"), flags, System.getenv());
+        var name = value("--name");
+        var described = ClusterFile.read(Path.of(file), name, flags, System.getenv());
         described.notes().forEach(note -> System.out.println("  " + note));
         var arguments = new ArrayList<>(without(List.of(ClusterFileOption.FLAG), arguments()));
         described
@@ -131,7 +155,9 @@ record Invocation(ParseResult parsed) implements ClusterPlace.PendingCommand {
                 });
         if (described.name() != null && value("--name") == null && value("--data-dir") == null) {
             arguments.add("--name=" + described.name());
+            name = described.name();
         }
+        described.prepare(cluster(name), System.out::println);
         return arguments;
     }
 }

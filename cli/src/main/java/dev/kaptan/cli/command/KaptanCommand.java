@@ -63,6 +63,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.PicocliException;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 
@@ -272,23 +273,27 @@ public final class KaptanCommand implements Runnable, CommandRunner {
     }
 
     private static int dispatch(ParseResult parsed) {
-        var forwarded = OptionalInt.empty();
-        try {
-            if (parsed.hasSubcommand()) {
-                var invocation = new Invocation(parsed);
-                var expanded = invocation.withoutClusterFile();
-                if (expanded != null) {
-                    return run(expanded);
-                }
-                if (invocation.usesCluster()) {
-                    forwarded = ClusterPlace.of(invocation.cluster()).forward(invocation);
-                }
+        if (!parsed.hasSubcommand()) {
+            return new RunLast().execute(parsed);
+        }
+        var invocation = new Invocation(parsed);
+        try (var input = new StandardInputCopy(invocation)) {
+            var expanded = input.create();
+            expanded = expanded == null ? invocation.withoutClusterFile() : expanded;
+            if (expanded != null) {
+                return run(expanded);
             }
+            var forwarded =
+                    invocation.usesCluster()
+                            ? ClusterPlace.of(invocation.cluster()).forward(invocation)
+                            : OptionalInt.empty();
+            return forwarded.orElseGet(() -> new RunLast().execute(parsed));
+        } catch (PicocliException ofTheCommand) {
+            throw ofTheCommand;
         } catch (IOException | InterruptedException | RuntimeException e) {
             throw new ExecutionException(
                     parsed.commandSpec().commandLine(), "the command failed", e);
         }
-        return forwarded.orElseGet(() -> new RunLast().execute(parsed));
     }
 
     /** Returns whether a signal is the normal way to end the command. */

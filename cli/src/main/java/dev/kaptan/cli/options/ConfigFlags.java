@@ -2,6 +2,7 @@ package dev.kaptan.cli.options;
 
 import dev.kaptan.standalone.config.ClusterFlags;
 import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.engine.DockerEndpointFinder;
 
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,9 +64,13 @@ public final class ConfigFlags implements IModelTransformer {
         if (setting.separator() != null) {
             option.type(String[].class); // the flag can be repeated, as in k3s
         }
-        return setting == ClusterSetting.ALLOW_EXTERNAL_TRAFFIC
-                ? option.arity("0..1").fallbackValue("true")
-                : option;
+        return switch (setting) {
+            case ALLOW_EXTERNAL_TRAFFIC -> option.arity("0..1").fallbackValue("true");
+            case DOCKER_LOGIN ->
+                    option.arity("0..1")
+                            .fallbackValue(DockerEndpointFinder.current().configFile().toString());
+            default -> option;
+        };
     }
 
     /** Returns the flags that were specified on the parsed command line. */

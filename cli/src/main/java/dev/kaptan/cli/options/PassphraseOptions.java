@@ -2,7 +2,6 @@ package dev.kaptan.cli.options;
 
 import dev.kaptan.cluster.snapshot.ExportKey;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.service.FileLimit;
 import dev.kaptan.standalone.snapshot.SavedCluster;
 
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ public final class PassphraseOptions {
         var passphrase =
                 file == null
                         ? System.getenv(ExportKey.VARIABLE)
-                        : FileLimit.SETTINGS.readString(file).replaceFirst("\\r?\\n\\z", "");
+                        : new TextInput(file).read().replaceFirst("\\r?\\n\\z", "");
         if (passphrase == null) {
             passphrase = prompt("Passphrase for the Secrets: ");
             if (isNew && !passphrase.isEmpty() && !passphrase.equals(prompt("Repeat it: "))) {

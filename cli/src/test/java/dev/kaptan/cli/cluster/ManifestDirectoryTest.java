@@ -49,7 +49,7 @@ class ManifestDirectoryTest {
     private ManifestReconciler startReconciler(Path desired) throws Exception {
         var reconciler =
                 Objects.requireNonNull(
-                        choice().createReconciler(desired, cluster::openAdminClient));
+                        choice().createReconciler(List.of(desired), cluster::openAdminClient));
         reconciler.start();
         return reconciler;
     }
@@ -101,7 +101,7 @@ class ManifestDirectoryTest {
             assertThat(value("team", "one")).isNull();
             assertThat(value("team", "three")).isEqualTo("1");
         }
-        assertThat(choice().createReconciler(null, cluster::openAdminClient)).isNull();
+        assertThat(choice().createReconciler(List.of(), cluster::openAdminClient)).isNull();
         assertThat(value("team", "three")).isEqualTo("1");
         client().namespaces().withName("team").delete(); // the other tests would report it
     }
@@ -300,7 +300,7 @@ class ManifestDirectoryTest {
             assertThat(reported().getFirst()).contains("its objects are left unchanged");
             assertThat(value("default", "mounted")).isEqualTo("1");
         }
-        assertThatThrownBy(() -> ManifestsOptionHandler.requireDirectory(place.toString()))
+        assertThatThrownBy(() -> ManifestsOptionHandler.requireExisting(place.toString()))
                 .hasMessageContaining("--manifests must be a directory");
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
+import dev.kaptan.runtime.docker.DockerLogins;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
+import dev.kaptan.standalone.datadir.RegistriesFile;
 
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -163,7 +165,7 @@ class ClusterFileTest {
                                         nodes:
                                         - image: kindest/node:v1.31.0
                                           extraPortMapings: []
-                                          extraMounts: [{hostPath: DIR/none, containerPath: /a}]
+                                          extraMounts: [{hostPath: DIR, containerPath: /etc/cni}]
                                           kubeadmConfigPatches:
                                           - |
                                             kind: ClusterConfiguration
@@ -189,7 +191,7 @@ class ClusterFileTest {
                                 assertThat(each)
                                         .startsWith("7: ")
                                         .endsWith("the nearest is extraPortMappings"),
-                        each -> assertThat(each).startsWith("8: ").endsWith("which does not exist"),
+                        each -> assertThat(each).startsWith("8: ").contains("do not read /etc/cni"),
                         each ->
                                 assertThat(each)
                                         .startsWith("14: ")
@@ -329,5 +331,103 @@ class ClusterFileTest {
                             ? "type: string"
                             : "{type: [string, array], items: {type: string}}";
         };
+    }
+
+    @Test
+    void translatesWhatK3dMountsForK3s() throws IOException {
+        Files.createFile(directory.resolve("a.yaml"));
+        var text =
+                K3D
+                        + """
+                        volumes:
+                        - {volume: "DIR/a.yaml:/var/lib/rancher/k3s/server/manifests/a.yaml"}
+                        - {volume: "DIR/more:k3s-manifests-custom"}
+                        - {volume: "DIR/claims:/var/lib/rancher/k3s/storage"}
+                        - {volume: "cache:/var/lib/rancher/k3s/agent/containerd"}
+                        hostAliases: [{ip: 192.0.2.1, hostnames: [a.example, b.example]}]
+                        registries:
+                          create: {name: hub, hostPort: "5050"}
+                          config: |
+                            mirrors: {images.example: {endpoint: ["http://hub:5000"]}}
+                            configs: {r.example: {auth: {username: me, password: hidden}}}
+                        """;
+
+        var file = read(text, Map.of());
+
+        assertThat(flagsOf(text))
+                .contains(
+                        "manifests DIR/a.yaml",
+                        "manifests DIR/more",
+                        "node-mount"
+                            + " DIR/claims:/var/local-path-provisioner@k3d-k3s-default-server-0",
+                        "registry-mirror images.example=http://localhost:5050",
+                        "set kaptan.agent.service-proxy.dns-hosts=host-gateway"
+                                + " host.k3d.internal,192.0.2.1 a.example,192.0.2.1 b.example");
+        assertThat(file.directories())
+                .containsExactly(directory.resolve("more"), directory.resolve("claims"));
+        assertThat(file.settings() + " " + file.notes()).doesNotContain("hidden");
+
+        var registries = new RegistriesFile(directory.resolve("data"));
+        assertThat(registries.saveFromClusterFile(file.registries())).isTrue();
+        assertThat(registries.saveFromClusterFile(file.registries())).isFalse();
+        assertThat(
+                        registries
+                                .readWithMirrors(ClusterConfig.DEFAULTS)
+                                .hosts()
+                                .get("r.example")
+                                .login()
+                                .password())
+                .isEqualTo("hidden");
+        assertThat(
+                        new DockerLogins(registries.logins(ClusterConfig.DEFAULTS).getFirst())
+                                .forImage("r.example/app")
+                                .password())
+                .isEqualTo("hidden");
+        assertThat(registries.saveFromClusterFile(null)).isTrue();
+        assertThat(registries.readWithMirrors(ClusterConfig.DEFAULTS).hosts()).isEmpty();
+    }
+
+    @Test
+    void translatesWhatKindMountsForItsNodes() throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("certs/r.example")).resolve("hosts.toml"),
+                "[host.'http://mirror.example']\n");
+
+        assertThat(
+                        flagsOf(
+                                KIND
+                                        + """
+                                        nodes:
+                                        - extraMounts:
+                                          - {hostPath: DIR/certs, containerPath: /etc/containerd/certs.d}
+                                          - {hostPath: DIR/config.json, containerPath: /var/lib/kubelet/config.json}
+                                        """))
+                .contains(
+                        "registry-mirror r.example=http://mirror.example",
+                        "docker-login DIR/config.json");
+    }
+
+    @Test
+    void ignoresThePatchesThatKindWouldNotApply() throws IOException {
+        var text =
+                KIND
+                        + """
+                        kubeadmConfigPatches:
+                        - |
+                          apiVersion: kubeadm.k8s.io/v1beta2
+                          kind: ClusterConfiguration
+                          apiServer: {extraArgs: {api-audiences: a}}
+                        - "kind: Other"
+                        kubeadmConfigPatchesJSON6902:
+                        - group: kubeadm.k8s.io
+                          version: v1beta3
+                          kind: ClusterConfiguration
+                          patch: "[{op: add, path: /apiServer/certSANs/-, value: a.example}]"
+                        """;
+
+        assertThat(flagsOf(text)).contains("tls-san a.example");
+        assertThat(read(text, Map.of()).notes())
+                .hasSize(2)
+                .allMatch(note -> note.contains("has no effect, as in kind"));
     }
 }

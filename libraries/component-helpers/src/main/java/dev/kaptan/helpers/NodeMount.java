@@ -10,6 +10,12 @@ import java.util.regex.Pattern;
  * @param nodePath the absolute path that a hostPath or local volume names
  */
 public record NodeMount(Path hostPath, Path nodePath, boolean readOnly) {
+    /** A mount here gets the directories of the node's new PersistentVolumes, as in kind. */
+    public static final Path CLAIMS = Path.of("/var/local-path-provisioner");
+
+    /** Mounts here and below hold the seccomp profiles of type Localhost. */
+    public static final Path SECCOMP = Path.of("/var/lib/kubelet/seccomp");
+
     private static final Pattern SYNTAX = Pattern.compile("([^:]+):(/[^:]+)(:ro)?");
 
     /**

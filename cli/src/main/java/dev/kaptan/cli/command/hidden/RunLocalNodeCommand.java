@@ -37,6 +37,9 @@ public final class RunLocalNodeCommand implements Callable<Integer> {
     @Option(names = "--node-mount")
     private List<String> mounts = List.of();
 
+    @Option(names = "--docker-login")
+    private List<String> dockerLogin = List.of();
+
     @Option(names = "--set")
     private List<String> properties = List.of();
 
@@ -50,6 +53,7 @@ public final class RunLocalNodeCommand implements Callable<Integer> {
                         serviceCidr,
                         family,
                         mounts,
+                        dockerLogin,
                         properties)
                 .run(index);
         return 0;

@@ -106,12 +106,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     /** Returns the non-empty documents of a YAML file. */
     private static List<String> documents(Path file) throws IOException {
-        String text =
-                file.toString().equals("-")
-                        ? new String(
-                                FileLimit.MANIFEST.readBytes(System.in, "the standard input"),
-                                UTF_8)
-                        : FileLimit.MANIFEST.readString(file);
+        String text = FileLimit.MANIFEST.readString(file);
         List<String> documents =
                 DOCUMENT_SEPARATOR
                         .splitAsStream(text)

@@ -84,7 +84,7 @@ public final class Autostart {
         var layout = cluster.layout();
         cluster.require(cluster.isJoinedNode() ? layout.membership() : layout.pki());
 
-        ManifestsOptionHandler.requireDirectory(flags.get(ClusterSetting.MANIFESTS));
+        ManifestsOptionHandler.requireExisting(flags.get(ClusterSetting.MANIFESTS));
         DataDirectoryMarker.claim(cluster.directory());
         var config = new ConfigFile(cluster.directory());
         config.write(config.read().with(flags));

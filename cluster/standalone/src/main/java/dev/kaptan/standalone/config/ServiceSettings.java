@@ -24,6 +24,7 @@ import dev.kaptan.service.boot.KnownProperties;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
+import dev.kaptan.standalone.datadir.RegistriesFile;
 import dev.kaptan.standalone.engine.EngineSelector;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.pki.CertificateSubjects;
@@ -415,6 +416,9 @@ public record ServiceSettings(ClusterOptions options, ClusterPki pki, Environmen
         }
         var data = options.dataDirectory();
         agent.set(AgentProperties::nodesOnEngine, options.nodes())
+                .setDefault(
+                        AgentProperties::registryLogins,
+                        new RegistriesFile(data).logins(options.features().config()))
                 .set(
                         AgentProperties::pullRecordsDir,
                         EmbeddedEngine.pullRecords(EngineSelector.directory(data)))

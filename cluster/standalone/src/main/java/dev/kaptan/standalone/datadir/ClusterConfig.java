@@ -121,9 +121,9 @@ public record ClusterConfig(Map<ClusterSetting, String> values) {
                 .toList();
     }
 
-    /** Returns the absolute paths of {@link ClusterSetting#MOUNT}. */
-    public List<Path> mounts() {
-        return list(ClusterSetting.MOUNT).stream().map(Path::of).toList();
+    /** Returns the absolute paths of a setting that lists files or directories. */
+    public List<Path> paths(ClusterSetting setting) {
+        return list(setting).stream().map(Path::of).toList();
     }
 
     /** Returns the paths of the host that {@link ClusterSetting#NODE_MOUNT} shows to any node. */

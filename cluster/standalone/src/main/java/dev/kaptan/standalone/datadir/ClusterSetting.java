@@ -29,6 +29,8 @@ public enum ClusterSetting {
     IMAGE(null, "Image or archive that each up loads, as kaptan image load does"),
     LOCAL_REGISTRY(null, "Port on localhost of a registry that the host and all nodes can use"),
     REGISTRY_MIRROR(null, "Mirror that is tried before a registry. Docker has its own"),
+    DOCKER_LOGIN(
+            null, "Lets all Pods pull with the logins of a config.json, or without one, yours"),
     CONTEXT(null, "Name of the kubeconfig context, which up then adds to your own kubeconfig"),
     TLS_SAN(null, "Further name or address in the API server's certificate"),
     SET(null, "Property of a service, such as kaptan.agent.max-pods=250"),
@@ -55,7 +57,7 @@ public enum ClusterSetting {
                     + ", scheduler, kubelet, controller-manager, or a controller or plugin by"
                     + " name"),
     PLUGINS(null, "Directory of jars whose plugins extend the cluster"),
-    MANIFESTS(null, "Directory of manifests to keep the cluster in sync with"),
+    MANIFESTS(null, "Directory or file of manifests to keep the cluster in sync with"),
     ETCD_SERVERS(null, "URLs of an external etcd to use instead of the built-in store"),
     ETCD_CAFILE(null, "CA certificate of the external etcd"),
     ETCD_CERTFILE(null, "Client certificate for the external etcd"),
@@ -114,10 +116,11 @@ public enum ClusterSetting {
             case IP_FAMILY -> "FAMILY";
             case POD_NETWORK -> "MODE";
             case DISABLE, NODE_NAMES -> "NAMES";
-            case MANIFESTS, PLUGINS -> "DIR";
+            case MANIFESTS -> "PATH";
+            case PLUGINS -> "DIR";
             case MOUNT -> "DIRS";
             case ETCD_SERVERS -> "URLS";
-            case ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
+            case DOCKER_LOGIN, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> "FILE";
             case LOGGING_FORMAT -> "FORMAT";
         };
     }
@@ -136,7 +139,8 @@ public enum ClusterSetting {
                     IMAGE,
                     REGISTRY_MIRROR,
                     TLS_SAN,
-                    SET ->
+                    SET,
+                    MANIFESTS ->
                     "\n";
             default -> null;
         };
@@ -192,7 +196,7 @@ public enum ClusterSetting {
 
     private String normalizeItem(String value, Path base) {
         switch (this) {
-            case MANIFESTS, PLUGINS, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
+            case MANIFESTS, PLUGINS, DOCKER_LOGIN, ETCD_CAFILE, ETCD_CERTFILE, ETCD_KEYFILE -> {
                 return base.toAbsolutePath().resolve(value).normalize().toString();
             }
             case MOUNT -> {

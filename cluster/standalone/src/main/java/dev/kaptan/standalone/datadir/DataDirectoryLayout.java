@@ -50,6 +50,8 @@ public record DataDirectoryLayout(Path directory) {
                     ConfigFile.NAME,
                     "control-plane",
                     "controller-manager.conf",
+                    "docker-logins.json",
+                    "file-registries.json",
                     "joined",
                     "joining-control-plane",
                     "kubeconfig",
@@ -72,6 +74,16 @@ public record DataDirectoryLayout(Path directory) {
     /** Returns the path of the saved options, {@code config.yaml}. */
     public Path config() {
         return directory.resolve(ConfigFile.NAME);
+    }
+
+    /** Returns the file with the registries' logins and TLS settings of the last cluster file. */
+    public Path fileRegistries() {
+        return directory.resolve("file-registries.json");
+    }
+
+    /** Returns the file in which a cluster in a container gets the logins of its user. */
+    public Path dockerLogins() {
+        return directory.resolve("docker-logins.json");
     }
 
     /** Returns the path of the {@link ClusterMetadata}. */

@@ -6,6 +6,7 @@ import dev.kaptan.runtime.embedded.RegistrySettings;
 import dev.kaptan.runtime.embedded.RegistrySettings.ClientCertificate;
 import dev.kaptan.runtime.embedded.RegistrySettings.Host;
 import dev.kaptan.runtime.embedded.RegistrySettings.Login;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,36 @@ public record RegistriesFile(Path dataDirectory) {
         }
     }
 
-    /** Like {@link #read}, and adds the options' mirrors after those of the file. */
+    /** Returns the files in Docker's format with whose logins any Pod may pull. */
+    public List<Path> logins(ClusterConfig config) {
+        var layout = new DataDirectoryLayout(dataDirectory);
+        return Stream.concat(
+                        Stream.of(layout.fileRegistries(), layout.dockerLogins()),
+                        config.paths(ClusterSetting.DOCKER_LOGIN).stream())
+                .toList();
+    }
+
+    /**
+     * Replaces the settings that a cluster file has given.
+     *
+     * @param json has {@code configs} as in this file, and their logins as Docker's {@code auths};
+     *     null removes them
+     * @return whether they have changed
+     */
+    public boolean saveFromClusterFile(@Nullable String json) throws IOException {
+        var file = new DataDirectoryLayout(dataDirectory).fileRegistries();
+        if (json == null) {
+            return DataDirectoryMarker.isMarked(dataDirectory) && Files.deleteIfExists(file);
+        }
+        DataDirectoryMarker.claim(dataDirectory);
+        if (Files.exists(file) && FileLimit.SETTINGS.readString(file).equals(json)) {
+            return false;
+        }
+        DurableFiles.write(file, json);
+        return true;
+    }
+
+    /** Like {@link #read}, and adds the options' mirrors and the hosts of a cluster file. */
     public RegistrySettings readWithMirrors(ClusterConfig config) throws IOException {
         var file = read();
         var mirrors = new HashMap<>(file.mirrors());
@@ -73,7 +103,16 @@ public record RegistriesFile(Path dataDirectory) {
                     List.of(Urls.parse(pair[1])),
                     (first, next) -> Stream.concat(first.stream(), next.stream()).toList());
         }
-        return new RegistrySettings(mirrors, file.hosts());
+        var hosts = new HashMap<>(file.hosts());
+        var saved = new DataDirectoryLayout(dataDirectory).fileRegistries();
+        if (Files.exists(saved)) {
+            map(
+                            map(load(FileLimit.SETTINGS.readString(saved)), "the file")
+                                    .get("configs"),
+                            "configs")
+                    .forEach((name, each) -> hosts.putIfAbsent(name, host(name, each)));
+        }
+        return new RegistrySettings(mirrors, hosts);
     }
 
     /** Parses YAML. Errors quote no text, which may be a password. */

@@ -44,11 +44,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
         if (!variable("DOCKER_HOST").isEmpty()) {
             return variable("DOCKER_HOST");
         }
-        var directory =
-                variable("DOCKER_CONFIG").isEmpty()
-                        ? home.resolve(".docker")
-                        : Path.of(variable("DOCKER_CONFIG"));
-        var config = directory.resolve("config.json");
+        var config = configFile();
         var context = variable("DOCKER_CONTEXT");
         if (context.isEmpty() && config.toFile().length() > 0 && Files.isReadable(config)) {
             context = Json.text(read(config), "currentContext");
@@ -57,8 +53,7 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
             return Files.exists(defaultSocket) ? null : podman();
         }
         var file =
-                directory
-                        .resolve("contexts/meta")
+                config.resolveSibling("contexts/meta")
                         .resolve(Sha256.hex(context))
                         .resolve("meta.json");
         var host = Files.exists(file) ? Json.text(read(file), "Endpoints", "docker", "Host") : "";
@@ -68,6 +63,15 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
                             .formatted(context));
         }
         return host;
+    }
+
+    /**
+     * Returns the file of the {@code docker} command's settings and logins, which may not exist.
+     */
+    public Path configFile() {
+        return variable("DOCKER_CONFIG").isEmpty()
+                ? home.resolve(".docker/config.json")
+                : Path.of(variable("DOCKER_CONFIG"), "config.json");
     }
 
     /** Podman creates no context, neither for a user on Linux nor for its VM on macOS. */

@@ -1,5 +1,6 @@
 package dev.kaptan.standalone.run;
 
+import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.network.route.PodNetworkMode;
 import dev.kaptan.standalone.config.ClusterFlags;
@@ -13,6 +14,7 @@ import dev.kaptan.standalone.datadir.ConfigFile;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.engine.EngineNotices;
+import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.join.ControlPlaneJoinData;
 import dev.kaptan.standalone.pki.ClusterPki;
 import dev.kaptan.standalone.platform.Platform;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +42,7 @@ import java.util.stream.Collectors;
 /** Runs a cluster. When it first becomes ready, saves its options and notifies the supervisor. */
 public final class ClusterRunner implements AutoCloseable {
 
+    private final Instant started = Instant.now();
     private final ClusterConfig config;
     private final ConfigFile configFile;
     private final @Nullable PodNetworkMode mode;
@@ -46,6 +50,7 @@ public final class ClusterRunner implements AutoCloseable {
     private final @Nullable ManifestReconciler reconciler;
     private @Nullable ClusterProcess process;
     private @Nullable PortPublisher publisher;
+    private @Nullable PodTrafficController traffic;
     private boolean announced;
 
     private ClusterRunner(Path dataDirectory, ClusterConfig config, @Nullable PodNetworkMode mode)
@@ -57,7 +62,7 @@ public final class ClusterRunner implements AutoCloseable {
         this.manifests = new ManifestsOptionHandler(directory);
         this.reconciler =
                 manifests.createReconciler(
-                        config.path(ClusterSetting.MANIFESTS), this::openAdminClient);
+                        config.paths(ClusterSetting.MANIFESTS), this::openAdminClient);
     }
 
     /** Blocks until the process is signalled to stop. */
@@ -68,7 +73,7 @@ public final class ClusterRunner implements AutoCloseable {
                     "joining the control plane was interrupted: run kaptan join again, or"
                             + " kaptan reset");
         }
-        ManifestsOptionHandler.requireDirectory(flags.get(ClusterSetting.MANIFESTS));
+        ManifestsOptionHandler.requireExisting(flags.get(ClusterSetting.MANIFESTS));
         new DiskReserve(dataDirectory).requireSpaceToStart();
         var existing = new ExistingClusterCheck(new DataDirectoryLayout(dataDirectory));
         existing.requireKeysAndMetadata();
@@ -165,6 +170,7 @@ public final class ClusterRunner implements AutoCloseable {
             reconciler.start();
         }
         publishPorts(options);
+        testPodTraffic(options, admin, report);
         if (!announced) {
             announced = true;
             configFile.write(config.with(ClusterSetting.NODES, options.nodes()));
@@ -187,6 +193,31 @@ public final class ClusterRunner implements AutoCloseable {
         }
     }
 
+    /** The first host tests each other one. One that joins the control plane waits for that. */
+    private void testPodTraffic(
+            ClusterOptions options, KubernetesClient admin, StartupReport report)
+            throws InterruptedException {
+        if (traffic != null) {
+            traffic.close();
+        }
+        if (options.advertiseAddress() == null
+                || options.engine() instanceof NodeEngine.Simulated
+                || !options.features().has(BuiltInComponent.CNI)) {
+            return;
+        }
+        var joined = options.controlPlane() == null ? null : options.controlPlane().node();
+        if (joined == null) {
+            traffic =
+                    new PodTrafficController(
+                            openAdminClient(), options.dataDirectory(), options.nodeNames());
+            traffic.start();
+        } else if (!announced) {
+            new PodTrafficProbe(admin, options.dataDirectory(), joined)
+                    .awaitResult(started)
+                    .ifPresent(report::warn);
+        }
+    }
+
     /** Replaces the publisher, whose client does not outlive a restart of the services. */
     private void publishPorts(ClusterOptions options) throws IOException {
         if (publisher != null) {
@@ -203,6 +234,9 @@ public final class ClusterRunner implements AutoCloseable {
 
     @Override
     public void close() {
+        if (traffic != null) {
+            traffic.close();
+        }
         if (publisher != null) {
             publisher.close();
         }

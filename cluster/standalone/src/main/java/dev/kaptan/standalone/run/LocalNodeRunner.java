@@ -31,6 +31,7 @@ public record LocalNodeRunner(
         String serviceCidr,
         String family,
         List<String> mounts,
+        List<String> dockerLogin,
         List<String> properties) {
 
     /** Blocks until the process is signalled to stop, or its parent exits. */
@@ -57,6 +58,7 @@ public record LocalNodeRunner(
                         ClusterFeatures.of(
                                 ClusterConfig.DEFAULTS
                                         .withList(ClusterSetting.NODE_MOUNT, mounts)
+                                        .withList(ClusterSetting.DOCKER_LOGIN, dockerLogin)
                                         .withList(ClusterSetting.SET, properties)));
         var pki = new ClusterPki(dataDirectory, Clock.systemUTC());
         var settings = ServiceSettings.of(options, pki);

@@ -65,6 +65,7 @@ public record NewClusterIdentity(Path dataDirectory, @Nullable String name) {
                     ClusterSetting.PUBLISH,
                     ClusterSetting.LOCAL_REGISTRY,
                     ClusterSetting.REGISTRY_MIRROR,
+                    ClusterSetting.DOCKER_LOGIN,
                     ClusterSetting.SET,
                     ClusterSetting.ALLOW_EXTERNAL_TRAFFIC);
 

@@ -37,6 +37,7 @@ class ConfigFileTest {
                         case PUBLISH -> "10:22\n0.0.0.0:1:2/udp";
                         case REGISTRY_MIRROR -> "*=http://a:1";
                         case CONTEXT, TLS_SAN -> "a";
+                        case DOCKER_LOGIN -> "/config.json";
                         case SET -> "kaptan.a=b, #c";
                         case ALLOW_EXTERNAL_TRAFFIC -> "true";
                         case MEMORY -> "2Gi";

@@ -19,6 +19,7 @@ import dev.kaptan.agent.volume.ClusterDnsSettings;
 import dev.kaptan.agent.volume.ContainerMountResolver;
 import dev.kaptan.agent.volume.ImageVolumeStore;
 import dev.kaptan.agent.volume.KubeletManagedFileWriter;
+import dev.kaptan.agent.volume.NodeMountParents;
 import dev.kaptan.agent.volume.PodDirectories;
 import dev.kaptan.agent.volume.ProjectedTokenCache;
 import dev.kaptan.agent.volume.RecursiveReadOnlyResolver;
@@ -26,8 +27,8 @@ import dev.kaptan.agent.volume.VolumeBackends;
 import dev.kaptan.agent.volume.VolumeManager;
 import dev.kaptan.agent.worker.LocalPodHost;
 import dev.kaptan.agent.worker.PodHost;
-import dev.kaptan.helpers.NodeMount;
 import dev.kaptan.runtime.ContainerRuntime;
+import dev.kaptan.runtime.docker.DockerLogins;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.runtime.embedded.LocalImageImporter;
@@ -74,6 +75,7 @@ final class PodHostParts {
                         imageOwnership,
                         new ImagePullRecords(base.runtime, properties.pullRecords()),
                         localImages(properties, base.runtime, cleanups),
+                        properties.registryLogins().stream().map(DockerLogins::new).toList(),
                         clock);
         var pressure = context.settings().eviction().pressure();
         imageVolumes =
@@ -162,7 +164,7 @@ final class PodHostParts {
                     engine == null
                             ? Map.of()
                             : EmbeddedEngine.cniDirectories(engine, properties.nodeName()),
-                    properties.mounts().stream().map(each -> NodeMount.parse(each, data)).toList(),
+                    NodeMountParents.add(properties.nodeMounts(), data),
                     helper);
         } catch (IOException e) {
             throw new IllegalArgumentException(

@@ -119,7 +119,8 @@ record PodWorkersFactory(
                                 HostMemory.bytes(),
                                 new SeccompProfileLoader(
                                         properties.dataDir().resolve("seccomp"),
-                                        properties.seccompDefault())),
+                                        properties.seccompDefault(),
+                                        properties.nodeMounts())),
                         hooks,
                         kills,
                         base.events,

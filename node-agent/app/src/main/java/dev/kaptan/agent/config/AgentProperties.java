@@ -1,6 +1,7 @@
 package dev.kaptan.agent.config;
 
 import dev.kaptan.agent.container.SysctlAllowlist;
+import dev.kaptan.helpers.NodeMount;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.LogRotation;
 import dev.kaptan.runtime.docker.DockerSettings;
@@ -64,6 +65,8 @@ import java.util.Map;
  *     host lacks
  * @param imageSource Docker endpoint whose images are copied into the embedded engine when a Pod
  *     needs them; requires {@code engineDir}
+ * @param registryLogins files in the format of Docker's {@code config.json}, with which any Pod may
+ *     pull
  * @param reservedMemory memory that the Pods of a host leave to Kaptan, the engine and the system,
  *     such as {@code 2GB}; defaults to 1 GiB, or a quarter of the host's memory if that is less
  * @param podPidsLimit maximum number of processes and threads in a Pod; 0 for no limit
@@ -100,6 +103,7 @@ public record AgentProperties(
         @Nullable Path pullRecordsDir,
         @Nullable Path toolsDir,
         @Nullable String imageSource,
+        @DefaultValue List<Path> registryLogins,
         @Nullable DataSize reservedMemory,
         @DefaultValue("4096") long podPidsLimit,
         @DefaultValue("1m") Duration syncFrequency) {
@@ -159,6 +163,7 @@ public record AgentProperties(
         allowedClients = List.copyOf(allowedClients);
         nodeLabels = Map.copyOf(nodeLabels);
         mounts = List.copyOf(mounts);
+        registryLogins = List.copyOf(registryLogins);
         clusterDns = List.copyOf(clusterDns);
         allowedUnsafeSysctls = List.copyOf(allowedUnsafeSysctls);
         require(
@@ -178,6 +183,10 @@ public record AgentProperties(
         return containerRuntimeEndpoint == null
                 ? null
                 : Path.of(containerRuntimeEndpoint.substring(UNIX.length()));
+    }
+
+    public List<NodeMount> nodeMounts() {
+        return mounts.stream().map(each -> NodeMount.parse(each, dataDir)).toList();
     }
 
     public Path pullRecords() {

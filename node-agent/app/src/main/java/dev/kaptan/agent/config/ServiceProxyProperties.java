@@ -5,6 +5,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -18,6 +19,8 @@ import java.util.Set;
  *     controllers; null to leave its routes unmanaged
  * @param dnsAddress address of the cluster DNS Service; the host's own server responds there while
  *     the Service has no endpoints
+ * @param dnsHosts further names of the cluster DNS, each {@code ADDRESS NAME}; the address {@code
+ *     host-gateway} is the host's
  * @param nodes the nodes on this host; defaults to the agent's own
  * @param kubeconfig credentials that may read more than the agent, including the Pods of other
  *     nodes; without them the host enforces no NetworkPolicies
@@ -41,6 +44,7 @@ public record ServiceProxyProperties(
         @DefaultValue("10.96.0.0/16") String serviceCidr,
         @Nullable String loadBalancerCidr,
         @DefaultValue("10.96.0.10") String dnsAddress,
+        @DefaultValue List<String> dnsHosts,
         @DefaultValue Set<String> nodes,
         @Nullable Path kubeconfig,
         @DefaultValue("false") boolean multiHost,
@@ -51,6 +55,7 @@ public record ServiceProxyProperties(
         @DefaultValue("true") boolean allServices) {
 
     public ServiceProxyProperties {
+        dnsHosts = List.copyOf(dnsHosts);
         nodes = Set.copyOf(nodes);
     }
 

@@ -373,7 +373,8 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
                                 Objects.requireNonNullElse(
                                         properties.nodeCidr(), agent.clusterCidr())),
                 Path.of("/etc/resolv.conf"),
-                agent.dataDir().resolve("dns-port"));
+                agent.dataDir().resolve("dns-port"),
+                properties.dnsHosts());
     }
 
     private static List<String> podCidrs(Informer<Node> nodes) {

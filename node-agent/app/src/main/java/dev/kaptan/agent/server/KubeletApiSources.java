@@ -6,8 +6,10 @@ import dev.kaptan.agent.config.AgentSettings;
 import dev.kaptan.agent.copy.ContainerPauser;
 import dev.kaptan.agent.remotecommand.RemoteCommandSession;
 import dev.kaptan.agent.stats.VolumeStatsCache;
+import dev.kaptan.agent.volume.VolumeDirectoryStore;
 import dev.kaptan.agent.worker.RuntimePodCache;
 import dev.kaptan.client.boot.DelegatedAuthorizer;
+import dev.kaptan.helpers.NodeMount;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.service.inprocess.InProcessEndpoint;
 
@@ -59,7 +61,18 @@ public final class KubeletApiSources {
                         properties.nodesOnEngine() == 1 && !properties.simulated(),
                         claims,
                         clock);
-        volumes = new VolumeProvisioner(properties.dataDir(), settings.eviction(), pauser);
+        volumes =
+                new VolumeProvisioner(
+                        properties.dataDir(), volumeStore(properties), settings.eviction(), pauser);
+    }
+
+    private static VolumeDirectoryStore volumeStore(AgentProperties properties) {
+        var own = new VolumeDirectoryStore(properties.dataDir());
+        return properties.nodeMounts().stream()
+                .filter(mount -> mount.nodePath().equals(NodeMount.CLAIMS))
+                .findFirst()
+                .map(mount -> own.in(mount.hostPath(), properties.nodeName()))
+                .orElse(own);
     }
 
     /** Cancels the copies of volumes that are under way. */

@@ -51,7 +51,11 @@ final class VolumeProvisioner implements InProcessEndpoint {
     private final VolumeDirectoryStore snapshots;
     private final VolumeCopier copies;
 
-    VolumeProvisioner(Path data, EvictionProperties eviction, ContainerPauser pauser) {
+    VolumeProvisioner(
+            Path data,
+            VolumeDirectoryStore volumes,
+            EvictionProperties eviction,
+            ContainerPauser pauser) {
         var threads =
                 new ThreadPoolExecutor(
                         MAX_CONCURRENT_COPIES,
@@ -66,7 +70,7 @@ final class VolumeProvisioner implements InProcessEndpoint {
                                 .factory());
         threads.allowCoreThreadTimeOut(true);
         var pressure = eviction.pressure();
-        volumes = new VolumeDirectoryStore(data);
+        this.volumes = volumes;
         snapshots = VolumeDirectoryStore.ofSnapshots(data);
         copies =
                 new VolumeCopier(

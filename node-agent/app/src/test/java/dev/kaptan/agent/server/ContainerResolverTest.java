@@ -135,7 +135,8 @@ class ContainerResolverTest {
         var identity = PodAccessors.identity(pod);
         var sandbox = runtime.runSandbox(SandboxSpec.plain(identity, 0));
         var specs =
-                new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none"), true));
+                new ContainerSpecFactory(
+                        1L << 30, new SeccompProfileLoader(Path.of("none"), true, List.of()));
         var image = Objects.requireNonNull(runtime.image("busybox:1.36"));
         for (int attempt = 0; attempt < 2; attempt++) {
             var run =

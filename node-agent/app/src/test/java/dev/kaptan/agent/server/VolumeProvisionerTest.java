@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.agent.config.EvictionProperties;
 import dev.kaptan.agent.copy.ContainerPauser;
+import dev.kaptan.agent.volume.VolumeDirectoryStore;
 import dev.kaptan.runtime.ContainerFreezer;
 
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ class VolumeProvisionerTest {
         var response =
                 new VolumeProvisioner(
                                 directory,
+                                new VolumeDirectoryStore(directory),
                                 eviction,
                                 new ContainerPauser(List.of(directory), ContainerFreezer.NONE))
                         .handle("PUT", URI.create(target));

@@ -98,7 +98,11 @@ public final class ImagePullRecords {
                     intent, Stream.concat(Stream.of(name.repository()), before.stream()).toList());
             var image = attempt(name, credential, intent);
             if (!before.contains(image.id()) || Files.exists(record(image.id()))) {
-                grant(image, credential == null ? List.of(ANONYMOUS) : grants(image, credential));
+                grant(
+                        image,
+                        credential == null || credential.secret() == null
+                                ? List.of(ANONYMOUS)
+                                : grants(image, credential));
             }
             Files.delete(intent);
             return image;
@@ -120,6 +124,10 @@ public final class ImagePullRecords {
                     name.text(), credential == null ? null : credential.credentials());
         } catch (ContainerRuntimeException failure) {
             RUNNING.remove(intent);
+            if (credential == null || credential.secret() == null) {
+                // Any Pod may use what it has left, which cannot be told from a new local build.
+                Files.deleteIfExists(intent);
+            }
             recover();
             throw failure;
         }
@@ -127,8 +135,8 @@ public final class ImagePullRecords {
 
     /**
      * Cleans up after failed or interrupted pulls. Each image that they left gets an empty record,
-     * which forces Pods to pull it again. Locally built images have no registry digest and are
-     * skipped.
+     * which forces Pods to pull it again. Locally built images are skipped if their engine gives
+     * them no digest.
      */
     private void recover() throws IOException {
         for (var file : list(pulling)) {

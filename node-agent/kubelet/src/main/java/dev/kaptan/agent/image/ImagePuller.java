@@ -5,6 +5,7 @@ import dev.kaptan.agent.spec.PodContainer;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.Image;
+import dev.kaptan.runtime.docker.DockerLogins;
 import dev.kaptan.service.Sha256;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,13 +34,18 @@ public final class ImagePuller {
     private final LocalImageSource localImages;
     private final InstantSource clock;
 
+    /** Any Pod may pull with these. */
+    private final List<DockerLogins> nodeLogins;
+
     public ImagePuller(
             ContainerRuntime runtime,
             ConfigMapAndSecretSource configSource,
             ImageOwnership ownership,
             ImagePullRecords records,
             LocalImageSource localImages,
+            List<DockerLogins> nodeLogins,
             InstantSource clock) {
+        this.nodeLogins = nodeLogins;
         this.localImages = localImages;
         this.ownership = ownership;
         this.records = records;
@@ -70,7 +77,16 @@ public final class ImagePuller {
         var name = new ImageName(reference);
         name.requireValid();
         var policy = policy(pullPolicy, name);
-        var note = policy.equals("Always") ? "" : syncLocalImage(name, events);
+        String note;
+        try {
+            note = policy.equals("Always") ? "" : syncLocalImage(name, events);
+        } catch (ContainerRuntimeException failedCopy) {
+            // What the node has under that name is outdated or incomplete.
+            if (policy.equals("Never")) {
+                throw ImagePullException.of(PULL_FAILED, String.valueOf(failedCopy.getMessage()));
+            }
+            return pull(pod, name, events, () -> "; " + failedCopy.getMessage());
+        }
         var present = policy.equals("Always") ? null : runtime.image(name.text());
         if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {
             ownership.recordUse(name, present);
@@ -85,10 +101,22 @@ public final class ImagePuller {
                     "Container image \"%s\" is not present with pull policy of Never%s"
                             .formatted(name.text(), note));
         }
+        return pull(
+                pod,
+                name,
+                events,
+                () -> policy.equals("Always") ? adviceIfPresent(pod, name) : note);
+    }
+
+    /**
+     * @param advice returns a suffix for the message of a failure
+     */
+    private Image pull(
+            Pod pod, ImageName name, BiConsumer<String, String> events, Supplier<String> advice) {
         try {
             return pull(pod, name, events);
         } catch (ImagePullException failure) {
-            var suffix = policy.equals("Always") ? adviceIfPresent(pod, name) : note;
+            var suffix = advice.get();
             throw suffix.isEmpty()
                     ? failure
                     : ImagePullException.of(failure.reason(), failure.getMessage() + suffix);
@@ -121,7 +149,11 @@ public final class ImagePuller {
                             each.credentials().username() + "\0" + each.credentials().password()));
         }
         if (!policy(pullPolicy, name).equals("Always")) {
-            var unused = localImages.sync(name.text(), () -> {});
+            try {
+                var unused = localImages.sync(name.text(), () -> {});
+            } catch (ContainerRuntimeException failedCopy) {
+                return inputs; // the image then comes from the registry
+            }
             Stream.ofNullable(runtime.image(name.text())).map(Image::id).forEach(inputs::add);
         }
         return inputs;
@@ -129,19 +161,14 @@ public final class ImagePuller {
 
     /** Returns a suffix for the message of a failed pull; empty if there is nothing to add. */
     private String syncLocalImage(ImageName name, BiConsumer<String, String> events) {
-        try {
-            var problem =
-                    localImages.sync(
-                            name.text(),
-                            () ->
-                                    events.accept(
-                                            "Pulling",
-                                            "Copying image \"%s\" from Docker"
-                                                    .formatted(name.text())));
-            return problem == null ? "" : "; " + problem;
-        } catch (ContainerRuntimeException failure) {
-            throw ImagePullException.of(PULL_FAILED, String.valueOf(failure.getMessage()));
-        }
+        var problem =
+                localImages.sync(
+                        name.text(),
+                        () ->
+                                events.accept(
+                                        "Pulling",
+                                        "Copying image \"%s\" from Docker".formatted(name.text())));
+        return problem == null ? "" : "; " + problem;
     }
 
     private static String policy(@Nullable String policy, ImageName name) {
@@ -175,11 +202,14 @@ public final class ImagePuller {
         }
     }
 
-    /** Pulls with each matching credential in turn, or anonymously if no credential matches. */
+    /** Pulls with the Pod's credentials in turn and then the node's, or anonymously without any. */
     private Image pullWithKeyring(Pod pod, ImageName name, Set<String> before) {
-        var keyring = secrets.credentials(pod, name);
+        var keyring = new ArrayList<>(secrets.credentials(pod, name));
+        nodeLogins.stream()
+                .flatMap(logins -> Stream.ofNullable(logins.forImage(name.text())))
+                .forEach(login -> keyring.add(new PullCredential(null, login)));
         if (keyring.isEmpty()) {
-            return records.pull(name, null, before);
+            return pullAnonymously(name, before);
         }
         var failures = new LinkedHashSet<String>();
         for (var credential : keyring) {
@@ -194,6 +224,23 @@ public final class ImagePuller {
             }
         }
         throw ImagePullException.of(PULL_FAILED, String.join("; ", failures));
+    }
+
+    /** No engine says by a code whether the registry has denied a pull. */
+    private Image pullAnonymously(ImageName name, Set<String> before) {
+        try {
+            return records.pull(name, null, before);
+        } catch (ContainerRuntimeException failure) {
+            if (nodeLogins.isEmpty()
+                    || failure.kind() != ContainerRuntimeException.Kind.IMAGE_PULL) {
+                throw failure;
+            }
+            throw ImagePullException.of(
+                    PULL_FAILED,
+                    failure.getMessage()
+                            + "; if it needs a login, add a pull Secret, or pass --docker-login to"
+                            + " kaptan up");
+        }
     }
 
     private static String text(Duration took) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -68,12 +69,14 @@ public final class ContainerMountResolver {
     public List<Mount> of(Pod pod, PodContainer container, int attempt, Map<String, String> env) {
         var uid = PodAccessors.uid(pod);
         var mounts = new ArrayList<Mount>();
+        var ofNode = new ArrayList<Mount>();
         for (var mount : container.spec().getVolumeMounts()) {
             var subPath =
                     directories.subPath(uid, mount.getName(), container.name(), mounts.size());
-            mounts.add(mount(pod, container, mount, env, subPath));
+            mounts.add(mount(pod, container, mount, env, subPath, ofNode::addAll));
         }
         addNodeDirectories(mounts);
+        ofNode.forEach(each -> add(mounts, each));
         addManagedFiles(pod, container, mounts);
         var path = container.spec().getTerminationMessagePath();
         mounts.add(
@@ -102,23 +105,44 @@ public final class ContainerMountResolver {
         return path.startsWith("/") ? path : "/" + path;
     }
 
+    /**
+     * @param inside receives the node's mounts below the result
+     */
     private Mount mount(
             Pod pod,
             PodContainer container,
             VolumeMount mount,
             Map<String, String> env,
-            Path target) {
+            Path target,
+            Consumer<List<Mount>> inside) {
         var volume = volume(pod, mount.getName());
         var path = volumes.path(pod, volume);
-        boolean readOnly = volumes.readOnly(volume) || directories.mounts().isReadOnly(path);
         var subPath = subPath(mount, env);
+        var ofNode = directories.mounts();
+        var root =
+                volume.getHostPath() == null
+                        ? ofNode.toNodePath(path)
+                        : Path.of(volume.getHostPath().getPath());
+        var named = root.resolve(subPath).normalize();
+        var deepest =
+                ofNode.mountOf(named)
+                        .filter(any -> ofNode.toHostPath(root).equals(volumes.path(pod, volume)))
+                        .orElse(null);
+        boolean asked = Boolean.TRUE.equals(mount.getReadOnly()) || volumes.readOnly(volume);
+        boolean readOnly =
+                asked || (deepest == null ? ofNode.isReadOnly(path) : deepest.readOnly());
+        inside.accept(ofNode.below(named, absolute(mount.getMountPath()), asked));
+        if (deepest != null && !root.normalize().startsWith(deepest.nodePath())) {
+            path = deepest.hostPath();
+            subPath = deepest.nodePath().relativize(named).toString();
+        }
         if (!subPath.isEmpty()) {
             path = mountSubPath(container, volume, path, subPath, target);
         }
         return new Mount(
                 path.toString(),
                 absolute(mount.getMountPath()),
-                Boolean.TRUE.equals(mount.getReadOnly()) || readOnly,
+                readOnly,
                 propagation(mount),
                 recursion.of(pod, mount));
     }

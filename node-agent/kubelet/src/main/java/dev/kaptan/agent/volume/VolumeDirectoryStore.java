@@ -26,12 +26,26 @@ public final class VolumeDirectoryStore {
 
     private final Path root;
 
+    /** Has the directories from before the root was chosen. */
+    private final Path earlier;
+
     public VolumeDirectoryStore(Path dataDir) {
         this(dataDir, "volumes");
     }
 
     private VolumeDirectoryStore(Path dataDir, String subdirectory) {
         this.root = dataDir.toAbsolutePath().resolve(subdirectory);
+        this.earlier = root;
+    }
+
+    private VolumeDirectoryStore(Path root, Path earlier) {
+        this.root = root;
+        this.earlier = earlier;
+    }
+
+    /** Returns a store that creates its directories in a private one below a user's folder. */
+    public VolumeDirectoryStore in(Path folder, String node) {
+        return new VolumeDirectoryStore(folder.resolve(node), root);
     }
 
     /** Returns the store for snapshots. */
@@ -45,7 +59,8 @@ public final class VolumeDirectoryStore {
      * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
     public Path path(String name) {
-        return root.resolve(requireValidName(name));
+        var old = earlier.resolve(requireValidName(name));
+        return Files.exists(old) ? old : root.resolve(name);
     }
 
     /**
@@ -89,7 +104,7 @@ public final class VolumeDirectoryStore {
      * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
     public Path create(String name) throws IOException {
-        var directory = root.resolve(requireValidName(name));
+        var directory = path(name);
         PrivateDirectories.create(root);
         try {
             Files.createDirectory(directory);
@@ -109,7 +124,7 @@ public final class VolumeDirectoryStore {
      * @throws IllegalArgumentException if the name is not a valid PersistentVolume name
      */
     public void remove(String name) throws IOException {
-        SafeTreeRemover.remove(root, requireValidName(name));
+        SafeTreeRemover.remove(path(name).resolveSibling(""), name);
     }
 
     private static String requireValidName(String name) {

@@ -29,7 +29,7 @@ class ImageUserTest {
         var pod = TestPods.pod("Always", TestPods.container("app"));
         pod.getSpec().setSecurityContext(context);
         var image = new Image("sha256:1", List.of("app:1"), List.of(), 1, user, null);
-        var profiles = new SeccompProfileLoader(Path.of("seccomp"), true);
+        var profiles = new SeccompProfileLoader(Path.of("seccomp"), true, List.of());
         return new SecurityContextMerger(
                         pod, PodContainer.mainContainers(pod).getFirst(), image, profiles)
                 .merge(List.of());

@@ -33,7 +33,8 @@ class SecurityProfilesTest {
     private SecurityContext merged(Pod pod, boolean seccompDefault) {
         var image = new Image("sha256:1", List.of("busybox:1.36"), List.of(), 1, null, null);
         var container = PodContainer.mainContainers(pod).getFirst();
-        var profiles = new SeccompProfileLoader(directory.resolve("seccomp"), seccompDefault);
+        var profiles =
+                new SeccompProfileLoader(directory.resolve("seccomp"), seccompDefault, List.of());
         return new SecurityContextMerger(pod, container, image, profiles).merge(List.of());
     }
 

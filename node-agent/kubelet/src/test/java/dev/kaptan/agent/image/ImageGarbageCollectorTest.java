@@ -82,6 +82,7 @@ class ImageGarbageCollectorTest {
                         pulled,
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
                         LocalImageSource.NONE,
+                        List.of(),
                         () -> now);
         var container = TestPods.container("app");
         container.setImage(reference);

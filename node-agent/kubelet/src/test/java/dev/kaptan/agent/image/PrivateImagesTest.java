@@ -8,6 +8,7 @@ import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RegistryCredentials;
+import dev.kaptan.runtime.docker.DockerLogins;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,9 @@ class PrivateImagesTest {
         return PULLED;
     }
 
+    private LocalImageSource localImages = LocalImageSource.NONE;
+    private List<DockerLogins> nodeLogins = List.of();
+
     @BeforeEach
     void logins() {
         secrets.login("good", "r.example", "right");
@@ -89,7 +93,8 @@ class PrivateImagesTest {
                                 secrets,
                                 pulled,
                                 records,
-                                LocalImageSource.NONE,
+                                localImages,
+                                nodeLogins,
                                 InstantSource.system())
                         .ensure(
                                 FakeSecrets.podWith(names),
@@ -193,5 +198,37 @@ class PrivateImagesTest {
         present = null;
         assertDenied(TAG);
         assertThat(directory.resolve("pulled")).isEmptyDirectory();
+    }
+
+    @Test
+    void aDeniedPullNamesTheFlagWithWhichAnyPodUsesTheNodesLogin() throws IOException {
+        var config = directory.resolve("config.json");
+        nodeLogins = List.of(new DockerLogins(config));
+        assertThatThrownBy(() -> ensure(TAG, "IfNotPresent"))
+                .hasMessageContainingAll("unauthorized", "--docker-login");
+
+        Files.writeString(
+                config,
+                "{\"auths\": {\"r.example\": {\"username\": \"me\", \"password\": \"right\"}}}");
+        ensure(TAG, "IfNotPresent", "bad");
+        ensure(TAG, "Never");
+
+        assertThat(attempts).containsExactly("anonymous", "wrong", "right");
+    }
+
+    @Test
+    void aFailedCopyFromDockerFallsBackToTheRegistryAndNotToAnOlderCopy() {
+        present = PULLED;
+        localImages =
+                (reference, onImport) -> {
+                    throw ContainerRuntimeException.of(Kind.IMAGE_PULL, "cannot copy");
+                };
+
+        assertThatThrownBy(() -> ensure(TAG, "Never")).hasMessage("cannot copy");
+        assertThatThrownBy(() -> ensure(TAG, "IfNotPresent"))
+                .hasMessage("unauthorized; cannot copy");
+        ensure(TAG, "IfNotPresent", "good");
+
+        assertThat(attempts).containsExactly("anonymous", "right");
     }
 }

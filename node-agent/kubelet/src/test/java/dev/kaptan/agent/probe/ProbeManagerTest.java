@@ -61,7 +61,9 @@ class ProbeManagerTest {
                 new ContainerSpecFactory.InstanceConfig(
                         0, 0, runtime.image("busybox:1.36"), Map.of(), List.of(), List.of());
         var spec =
-                new ContainerSpecFactory(1L << 30, new SeccompProfileLoader(Path.of("none"), true))
+                new ContainerSpecFactory(
+                                1L << 30,
+                                new SeccompProfileLoader(Path.of("none"), true, List.of()))
                         .of(pod, PodContainer.mainContainers(pod).getFirst(), config);
         String id = runtime.createContainer(sandbox, spec);
         runtime.startContainer(id);

@@ -56,6 +56,7 @@ class ImageVolumeStoreTest {
                         new ImageOwnership(directory, false),
                         new ImagePullRecords(runtime, directory.resolve("image-pulls")),
                         LocalImageSource.NONE,
+                        List.of(),
                         InstantSource.system());
         images =
                 new ImageVolumeStore(

@@ -3,11 +3,17 @@ package dev.kaptan.agent.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.helpers.NodeMount;
+import dev.kaptan.runtime.Mount;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 class NodeMountsTest {
@@ -30,5 +36,28 @@ class NodeMountsTest {
     void theDeepestMountDecides(Path named, Path onHost, boolean readOnly) {
         assertThat(mounts.toHostPath(named)).isEqualTo(onHost);
         assertThat(mounts.isReadOnly(onHost)).isEqualTo(readOnly);
+    }
+
+    @Test
+    void aParentThatTheHostLacksShowsTheMountsBelowIt(@TempDir Path directory) throws IOException {
+        var parent = directory.resolve("absent");
+        var source = Files.createDirectory(directory.resolve("source"));
+        var file = Files.createFile(directory.resolve("file"));
+        var node = directory.resolve("node");
+        var given =
+                List.of(
+                        new NodeMount(source, parent.resolve("a/b"), true),
+                        new NodeMount(file, parent.resolve("f"), false));
+
+        var all = new NodeMounts(NodeMountParents.add(given, node), node);
+
+        assertThat(all.toHostPath(parent.resolve("a"))).isDirectory().startsWith(node);
+        assertThat(all.toNodePath(all.toHostPath(parent))).isEqualTo(parent);
+        assertThat(all.below(parent, "/v", false))
+                .containsExactly(
+                        Mount.readOnly(source.toString(), "/v/a/b"),
+                        Mount.readWrite(file.toString(), "/v/f"));
+        assertThat(all.below(parent, "/v", true)).allMatch(Mount::readOnly);
+        assertThat(parent).doesNotExist();
     }
 }

@@ -69,4 +69,18 @@ class VolumeDirectoryStoreTest {
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
+
+    @Test
+    void aFolderForClaimsGetsOnlyNewVolumes() throws Exception {
+        var old = directories.create("pvc-1");
+        var inFolder = directories.in(data.resolve("folder"), "node");
+
+        assertThat(inFolder.create("pvc-1")).isEqualTo(old);
+        assertThat(inFolder.create("pvc-2")).isEqualTo(data.resolve("folder/node/pvc-2"));
+
+        inFolder.remove("pvc-1");
+        inFolder.remove("pvc-2");
+        assertThat(old).doesNotExist();
+        assertThat(data.resolve("folder/node")).isEmptyDirectory();
+    }
 }

@@ -104,6 +104,7 @@ abstract class VolumeManagerFixture {
                         pulled,
                         new ImagePullRecords(runtime, data.resolve("image-pulls")),
                         LocalImageSource.NONE,
+                        List.of(),
                         clock),
                 directories,
                 data.resolve("images"),

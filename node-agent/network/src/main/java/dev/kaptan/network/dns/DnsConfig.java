@@ -94,7 +94,7 @@ record DnsConfig(StaticHosts hosts, Map<Name, List<InetSocketAddress>> servers) 
         return servers;
     }
 
-    private static void skipIfInvalid(String part, Consumer<String> problems, Runnable parse) {
+    static void skipIfInvalid(String part, Consumer<String> problems, Runnable parse) {
         try {
             parse.run();
         } catch (IllegalArgumentException e) {

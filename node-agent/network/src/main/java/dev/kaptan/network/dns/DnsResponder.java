@@ -3,6 +3,7 @@ package dev.kaptan.network.dns;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Responds to DNS queries from the static hosts, then the cluster zone, then the names of Nodes,
@@ -34,14 +36,17 @@ final class DnsResponder {
     private final ClusterZone zone;
     private final ClusterZoneResolver cluster;
     private final Supplier<StaticHosts> hosts;
+    private final Supplier<CoreDnsRules> rules;
     private final @Nullable NodeHosts nodes;
     private final UpstreamResolver upstream;
 
     DnsResponder(
             ClusterZone zone,
             Supplier<StaticHosts> hosts,
+            Supplier<CoreDnsRules> rules,
             @Nullable NodeHosts nodes,
             UpstreamResolver upstream) {
+        this.rules = rules;
         this.nodes = nodes;
         this.zone = zone;
         this.cluster = new ClusterZoneResolver(zone);
@@ -62,7 +67,7 @@ final class DnsResponder {
             return reply(query, Rcode.REFUSED);
         }
         try {
-            var response = resolve(query, overTcp);
+            var response = resolveWithRules(query, overTcp);
             shuffleAddresses(response, Section.ANSWER);
             shuffleAddresses(response, Section.ADDITIONAL);
             return response;
@@ -75,14 +80,69 @@ final class DnsResponder {
 
     /** Returns whether a response stays valid until the cluster or the static hosts change. */
     boolean dependsOnlyOnCluster(Message response) {
+        var name = response.getQuestion().getName();
         return response.getHeader().getFlag(Flags.AA)
-                && zone.has(response.getQuestion().getName())
+                && zone.has(name)
+                && rules.get().rewrite(name).equals(name)
                 && response.getSection(Section.ANSWER).stream()
                         .noneMatch(record -> record.getType() == Type.CNAME);
     }
 
     private static boolean isZoneTransfer(Record question) {
         return question.getType() == Type.AXFR || question.getType() == Type.IXFR;
+    }
+
+    /** Rules apply once, so that none can loop. */
+    private Message resolveWithRules(Message query, boolean overTcp) {
+        var name = query.getQuestion().getName();
+        int type = query.getQuestion().getType();
+        var target = rules.get().rewrite(name);
+        var templates = rules.get().templates(target);
+        var template =
+                templates.stream()
+                        .filter(each -> each.isFor(type) || each.alias() != null)
+                        .findFirst()
+                        .orElse(null);
+        if (template != null && template.alias() instanceof Name alias) {
+            var response = resolveAs(query, alias, alias, overTcp);
+            var rest = List.copyOf(response.getSection(Section.ANSWER));
+            response.removeAllRecords(Section.ANSWER);
+            response.addRecord(
+                    new CNAMERecord(name, DClass.IN, DnsRecords.TTL, alias), Section.ANSWER);
+            rest.forEach(record -> response.addRecord(record, Section.ANSWER));
+            return response;
+        }
+        if (template != null) {
+            return authoritative(
+                    query,
+                    ResolvedRecords.of(
+                            template.addresses().stream()
+                                    .filter(record -> record.getType() == type)
+                                    .map(record -> record.withName(name))
+                                    .toList()));
+        }
+        // musl takes NXDOMAIN for one type of address to mean that the name has none.
+        if (templates.stream().anyMatch(each -> !each.addresses().isEmpty())) {
+            return authoritative(query, ResolvedRecords.NO_DATA);
+        }
+        return target.equals(name)
+                ? resolve(query, overTcp)
+                : resolveAs(query, target, name, overTcp);
+    }
+
+    /** Responds with the records of another name, and gives them an owner. */
+    private Message resolveAs(Message query, Name target, Name owner, boolean overTcp) {
+        var found = resolve(withQuestion(query, target, query.getQuestion().getType()), overTcp);
+        var response = reply(query, found.getRcode());
+        IntStream.of(Flags.AA, Flags.RA, Flags.TC)
+                .filter(found.getHeader()::getFlag)
+                .forEach(response.getHeader()::setFlag);
+        found.getSection(Section.ANSWER)
+                .forEach(record ->
+                        response.addRecord(
+                                record.getName().equals(target) ? record.withName(owner) : record,
+                                Section.ANSWER));
+        return response;
     }
 
     private Message resolve(Message query, boolean overTcp) {

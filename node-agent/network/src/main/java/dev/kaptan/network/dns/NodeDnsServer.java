@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -36,13 +37,25 @@ public final class NodeDnsServer implements AutoCloseable {
      * @param resolvConf the file that lists the upstream servers for all other names
      * @param portFile records the port for the next start, because the kernel sends a query that a
      *     client repeats during a restart to the same port; null for any free port
+     * @param hosts lines as in hosts(5), where {@code host-gateway} is the host's address
      */
     public record Settings(
             String domain,
             String bridgeAddress,
             String hostAddress,
             Path resolvConf,
-            @Nullable Path portFile) {}
+            @Nullable Path portFile,
+            List<String> hosts) {
+
+        public Settings(
+                String domain,
+                String bridgeAddress,
+                String hostAddress,
+                Path resolvConf,
+                @Nullable Path portFile) {
+            this(domain, bridgeAddress, hostAddress, resolvConf, portFile, List.of());
+        }
+    }
 
     private final DnsListener loopback;
     private final String bridgeAddress;
@@ -76,7 +89,8 @@ public final class NodeDnsServer implements AutoCloseable {
                         .getAddressForHost(DnsConfigWatcher.HOST, Type.A)
                         .filter(address -> !address.isLoopbackAddress())
                         .orElse(InetAddress.ofLiteral(settings.hostAddress()));
-        var watcher = new DnsConfigWatcher(informers, zone.domain(), host, warnings);
+        var watcher =
+                new DnsConfigWatcher(informers, zone.domain(), host, settings.hosts(), warnings);
         var forwarder = new ForwardingResolver(watcher::config, settings.resolvConf());
         var upstream =
                 new CachingResolver(
@@ -86,7 +100,9 @@ public final class NodeDnsServer implements AutoCloseable {
             upstream.clear();
         });
         var nodes = clusterWide == null ? null : new NodeHosts(clusterWide);
-        var responder = new DnsResponder(zone, () -> watcher.config().hosts(), nodes, upstream);
+        var responder =
+                new DnsResponder(
+                        zone, () -> watcher.config().hosts(), watcher::rules, nodes, upstream);
         var handler = new DnsQueryHandler(responder, responses);
         return new NodeDnsServer(open(handler, settings.portFile()), settings.bridgeAddress());
     }

@@ -60,21 +60,32 @@ record StaticHosts(Map<Name, List<Record>> records) {
         for (var word : words.subList(1, words.size())) {
             var name = DnsRecords.name(word);
             records.add(DnsRecords.address(name, address));
-            records.add(new PTRRecord(reverse, DClass.IN, DnsRecords.TTL, name));
+            if (!name.isWild()) {
+                records.add(new PTRRecord(reverse, DClass.IN, DnsRecords.TTL, name));
+            }
         }
         return records;
     }
 
+    /** Returns a copy with the names of others that are not defined here. */
+    StaticHosts withDefaults(StaticHosts others) {
+        var all = new HashMap<>(others.records());
+        all.putAll(records);
+        return new StaticHosts(all);
+    }
+
     /** Returns a copy in which a name has this address, unless it is already defined. */
     StaticHosts withDefault(Name name, InetAddress address) {
-        var all = new HashMap<>(records);
-        all.putIfAbsent(name, List.of(DnsRecords.address(name, address)));
-        return new StaticHosts(all);
+        return withDefaults(
+                new StaticHosts(Map.of(name, List.of(DnsRecords.address(name, address)))));
     }
 
     /** Returns null if the question is not about a static host. */
     @Nullable ResolvedRecords resolve(Name name, int type) {
         var known = records.get(name);
+        for (int labels = 1; known == null && labels < name.labels() - 1; labels++) {
+            known = records.get(name.wild(labels));
+        }
         if (known == null || (known.getFirst().getType() == Type.PTR && type != Type.PTR)) {
             return null;
         }

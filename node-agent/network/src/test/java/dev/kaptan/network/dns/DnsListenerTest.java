@@ -61,6 +61,7 @@ class DnsListenerTest {
                                 new DnsResponder(
                                         zone,
                                         () -> StaticHosts.NONE,
+                                        CoreDnsRules::new,
                                         null,
                                         new ConcurrencyLimitedResolver(this::upstream)),
                                 new ClusterResponseCache()),

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,9 @@ import org.xbill.DNS.Type;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,10 +48,12 @@ class DnsResponderTest {
                             external("ring", "ring.default.svc.cluster.local")),
                     List.of(slice("db", "db-0", "10.244.0.5"), slice("db", null, "10.244.0.6")));
 
+    private final CoreDnsRules rules = new CoreDnsRules();
     private final DnsResponder dnsResponder =
             new DnsResponder(
                     new ClusterZone("cluster.local", services),
                     () -> StaticHosts.NONE,
+                    () -> rules,
                     null,
                     this::upstream);
 
@@ -235,5 +240,73 @@ class DnsResponderTest {
                                 .map(name -> DnsRecords.name(name + ".default.svc.cluster.local"))
                                 .map(name -> resolver.resolve(name, Type.A, null).records().size()))
                 .containsExactly(12, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    rewrite name app.test web.default.svc.cluster.local | App.test. | A | 10.96.0.20
+                    rewrite name app.test web.default.svc.cluster.local | app.test. | AAAA | ''
+                    rewrite name app.test web.default.svc.cluster.local | myapp.test. | A | 192.0.2.1
+                    rewrite name suffix .test .default.svc.cluster.local | web.test. | A | 10.96.0.20
+                    rewrite stop {;name regex (.*)\\.test {1}.default.svc.cluster.local;answer auto;} | web.test. | A | 10.96.0.20
+                    template IN A test {;answer "{{ .Name }} 60 IN A 192.0.2.9";} | a.b.test. | A | 192.0.2.9
+                    template IN A test {;answer "{{ .Name }} 60 IN A 192.0.2.9";} | a.b.test. | AAAA | ''
+                    template IN A test {;match ^x;answer "{{ .Name }} 60 IN A 192.0.2.9";} | a.test. | A | 192.0.2.1
+                    template IN ANY test {;answer "{{ .Name }} IN CNAME web.default.svc.cluster.local";} | a.test. | A | web.default.svc.cluster.local. 10.96.0.20
+                    """)
+    void followsTheRulesThatAProjectHasForCoreDns(
+            String rule, String name, String type, String data) throws IOException {
+        rules.read(Map.of("a.override", rule.replace(';', '\n')), Assertions::fail);
+
+        var response = query(name, Type.value(type));
+
+        assertThat(response.getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(
+                        response.getSection(Section.ANSWER).stream()
+                                .map(Record::rdataToString)
+                                .collect(Collectors.joining(" ")))
+                .isEqualTo(data);
+        response.getSection(Section.ANSWER).stream()
+                .limit(1)
+                .forEach(first -> assertThat(first.getName()).isEqualTo(DnsRecords.name(name)));
+    }
+
+    @Test
+    void warnsOnlyOfWhatItCannotDoInACorefile() {
+        var problems = new ArrayList<String>();
+
+        rules.read(
+                Map.of(
+                        "Corefile",
+                        """
+                        .:53 {
+                            errors
+                            kubernetes cluster.local in-addr.arpa {
+                                pods insecure
+                            }
+                            hosts {
+                                192.0.2.9 *.apps.test # all of them
+                                fallthrough
+                            }
+                            forward . /etc/resolv.conf
+                            rewrite type A AAAA
+                        }
+                        corp.test {
+                            forward . 192.0.2.53
+                        }
+                        """,
+                        "open.server",
+                        "a.test {"),
+                problems::add);
+
+        assertThat(problems)
+                .map(each -> each.replaceFirst(":.*", ""))
+                .containsExactly("rewrite type A AAAA", "forward . 192.0.2.53", "open.server");
+        var hosts = StaticHosts.parse(rules.hosts(), Assertions::fail);
+        assertThat(hosts.resolve(DnsRecords.name("a.b.apps.test"), Type.A).records()).hasSize(1);
+        assertThat(hosts.resolve(DnsRecords.name("apps.test"), Type.A)).isNull();
     }
 }

@@ -3,6 +3,8 @@ package dev.kaptan.runtime.cri;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 
 import dev.kaptan.cri.api.Cri.AuthConfig;
 import dev.kaptan.cri.api.Cri.ImageFsInfoRequest;
@@ -37,6 +39,9 @@ final class CriImageClient {
      * registry itself.
      */
     private static final Duration PULL_TIMEOUT = Duration.ofHours(2);
+
+    /** The number of {@code AuthConfig.identity_token} in the CRI. */
+    private static final int IDENTITY_TOKEN = 5;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -157,6 +162,17 @@ final class CriImageClient {
      * to the image.
      */
     private static AuthConfig authorization(RegistryCredentials credentials) {
+        if (credentials.isIdentityToken()) {
+            var token =
+                    UnknownFieldSet.Field.newBuilder()
+                            .addLengthDelimited(ByteString.copyFromUtf8(credentials.password()));
+            return AuthConfig.newBuilder()
+                    .setUnknownFields(
+                            UnknownFieldSet.newBuilder()
+                                    .addField(IDENTITY_TOKEN, token.build())
+                                    .build())
+                    .build();
+        }
         return AuthConfig.newBuilder()
                 .setUsername(credentials.username())
                 .setPassword(credentials.password())

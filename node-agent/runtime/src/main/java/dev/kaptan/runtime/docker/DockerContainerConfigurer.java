@@ -101,6 +101,7 @@ final class DockerContainerConfigurer {
             config.withRuntime(sandbox.runtimeHandler());
         }
         limit(config, spec.resources());
+        features.limitOpenFiles(config);
         DockerSecurityOptions.apply(config, spec.security());
         return config;
     }

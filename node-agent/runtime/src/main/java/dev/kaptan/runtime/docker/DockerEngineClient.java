@@ -23,12 +23,14 @@ import java.util.concurrent.atomic.AtomicReference;
  * command.
  *
  * @param podman whether the engine is Podman, once that is known
+ * @param info its last response to {@code GET /info}
  */
 record DockerEngineClient(
         DockerClient commands,
         EngineHttpClient http,
         ObjectMapper json,
-        AtomicReference<@Nullable Boolean> podman) {
+        AtomicReference<@Nullable Boolean> podman,
+        AtomicReference<@Nullable JsonNode> info) {
 
     /**
      * The newest Docker API version to use, 1.51. It belongs to Docker 28.5, the newest that Debian
@@ -51,7 +53,14 @@ record DockerEngineClient(
                 DockerClientImpl.getInstance(config, http),
                 http,
                 DockerClientConfig.getDefaultObjectMapper(),
+                new AtomicReference<>(),
                 new AtomicReference<>());
+    }
+
+    /** Returns the engine's last {@code GET /info}, for what only its configuration changes. */
+    JsonNode description() {
+        var known = info.get();
+        return known == null ? DockerRuntimeHandlers.info(this) : known;
     }
 
     /** Returns whether Podman serves the API. See {@link PodmanContainerConfigurer}. */

@@ -145,13 +145,14 @@ final class DockerImageClient {
     }
 
     /**
-     * Returns Docker's data directory, or null if it is on another host or in a virtual machine.
+     * Returns the directory of the images, or null if it is on another host or in a virtual
+     * machine.
      */
     @Nullable Path directory() {
         var named =
-                DockerExceptionTranslator.translated(
-                        Kind.OTHER, () -> engine.commands().infoCmd().exec().getDockerRootDir());
-        var path = named == null ? null : Path.of(named);
+                DockerRuntimeInfoReader.imageDirectory(
+                        DockerRuntimeHandlers.info(engine), Path.of("/etc/containerd/config.toml"));
+        var path = named.isEmpty() ? null : Path.of(named);
         return path != null && Files.isDirectory(path) ? path : null;
     }
 

@@ -68,19 +68,38 @@ final class DockerImagePuller {
         }
     }
 
-    /** Returns the registry authentication header, a base64url-encoded JSON object. */
     private Map<String, String> authorization(@Nullable RegistryCredentials credentials) {
-        if (credentials == null) {
-            return Map.of();
-        }
-        var fields =
-                Map.of(
+        return credentials == null
+                ? Map.of()
+                : Map.of("X-Registry-Auth", header(fields(credentials)));
+    }
+
+    /** Returns the header with which a build pulls its base images. */
+    Map<String, String> buildAuthorization(@Nullable RegistryCredentials credentials) {
+        return credentials == null
+                ? Map.of()
+                : Map.of(
+                        "X-Registry-Config",
+                        header(Map.of(credentials.serverAddress(), fields(credentials))));
+    }
+
+    private static Map<String, String> fields(RegistryCredentials credentials) {
+        return credentials.isIdentityToken()
+                ? Map.of(
+                        "identitytoken",
+                        credentials.password(),
+                        "serveraddress",
+                        credentials.serverAddress())
+                : Map.of(
                         "username", credentials.username(),
                         "password", credentials.password(),
                         "serveraddress", credentials.serverAddress());
+    }
+
+    /** Encodes a JSON object as base64url. */
+    private String header(Map<String, ?> fields) {
         try {
-            byte[] json = engine.json().writeValueAsBytes(fields);
-            return Map.of("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(json));
+            return Base64.getUrlEncoder().encodeToString(engine.json().writeValueAsBytes(fields));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("failed to serialize strings as JSON", e);
         }

@@ -97,7 +97,12 @@ public final class DockerRuntime implements ContainerRuntime {
             case NetworkSettings.SharedNetwork shared ->
                     new SharedBridgeNetwork(
                             shared,
-                            new DockerBridgeProvisioner(engine.commands()),
+                            new DockerBridgeProvisioner(
+                                    engine.commands(),
+                                    () ->
+                                            engine.description()
+                                                    .at("/FirewallBackend/Driver")
+                                                    .asText()),
                             () -> DockerSandboxClient.takenAddresses(engine, settings.node()));
         };
     }

@@ -29,7 +29,9 @@ final class DockerRuntimeHandlers {
     static JsonNode info(DockerEngineClient engine) {
         EngineResponse engineResponse = engine.http().call("GET", "/info", null);
         DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
-        return engine.tree(engineResponse);
+        var info = engine.tree(engineResponse);
+        engine.info().set(info);
+        return info;
     }
 
     /**

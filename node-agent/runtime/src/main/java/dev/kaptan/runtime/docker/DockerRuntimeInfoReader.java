@@ -9,18 +9,24 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeInfo;
 import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.service.FileLimit;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the engine's information about itself and its host. */
 final class DockerRuntimeInfoReader {
+
+    private static final String CONTAINERD_ROOT = "/var/lib/containerd";
 
     private final DockerEngineClient engine;
     private final HostFeatureDetector detector;
@@ -66,6 +72,31 @@ final class DockerRuntimeInfoReader {
             case "systemd" -> CgroupDriver.SYSTEMD;
             default -> CgroupDriver.UNKNOWN;
         };
+    }
+
+    static boolean isSnap(JsonNode info) {
+        return info.path("DockerRootDir").asText().startsWith("/var/snap/");
+    }
+
+    /** Returns where the images are. The host's containerd keeps them outside Docker's data. */
+    static String imageDirectory(JsonNode info, Path containerdConfig) {
+        if (!info.path("DriverStatus").toString().contains("io.containerd.snapshotter")
+                || !info.at("/Containerd/Address")
+                        .asText()
+                        .matches("(/var)?/run/containerd/containerd\\.sock")) {
+            return info.path("DockerRootDir").asText();
+        }
+        try {
+            return FileLimit.SETTINGS.readLines(containerdConfig).stream()
+                    .takeWhile(line -> !line.strip().startsWith("["))
+                    .map(Pattern.compile("\\s*root\\s*=\\s*[\"'](.+?)[\"'].*")::matcher)
+                    .filter(Matcher::matches)
+                    .map(root -> root.group(1))
+                    .findFirst()
+                    .orElse(CONTAINERD_ROOT);
+        } catch (IOException withoutConfig) {
+            return CONTAINERD_ROOT;
+        }
     }
 
     static boolean isRootless(JsonNode info) {

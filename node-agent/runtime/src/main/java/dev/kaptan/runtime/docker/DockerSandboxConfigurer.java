@@ -85,7 +85,12 @@ final class DockerSandboxConfigurer {
                         .withIpcMode(spec.hostIpc() ? "host" : "shareable")
                         .withOomScoreAdj(features.oomScore(OOM_SCORE))
                         .withCpuShares(2)
-                        .withSecurityOpts(List.of("no-new-privileges"))
+                        .withSecurityOpts(
+                                features.isSnap()
+                                        ? List.of(DockerSecurityOptions.NO_SELINUX)
+                                        : List.of(
+                                                DockerSecurityOptions.NO_SELINUX,
+                                                "no-new-privileges"))
                         .withReadonlyRootfs(true)
                         .withSysctls(sysctls(spec))
                         .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE))

@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** Translates a security context to the Docker Engine API. */
 final class DockerSecurityOptions {
+    /** Volumes have no SELinux labels, so a confined container could not read them. */
+    static final String NO_SELINUX = "label=disable";
+
     private DockerSecurityOptions() {}
 
     static Optional<String> user(SecurityContext security) {
@@ -32,7 +35,7 @@ final class DockerSecurityOptions {
     }
 
     static List<String> options(SecurityContext security) {
-        var options = new ArrayList<String>();
+        var options = new ArrayList<>(List.of(NO_SELINUX));
         if (security.noNewPrivileges()) {
             options.add("no-new-privileges");
         }

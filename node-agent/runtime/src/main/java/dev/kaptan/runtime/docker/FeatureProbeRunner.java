@@ -30,6 +30,10 @@ final class FeatureProbeRunner {
         this.remover = new ContainerRemover(engine);
     }
 
+    DockerEngineClient engine() {
+        return engine;
+    }
+
     /**
      * Starts a test container with this configuration. Returns Docker's error message, or null if
      * it starts.

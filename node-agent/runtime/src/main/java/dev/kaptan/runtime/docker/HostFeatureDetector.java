@@ -1,16 +1,22 @@
 package dev.kaptan.runtime.docker;
 
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Ulimit;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.RuntimeFeature;
+import dev.kaptan.service.http.ConnectionBudget;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -23,13 +29,32 @@ final class HostFeatureDetector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostFeatureDetector.class);
 
+    /** What the embedded engine gives. Docker's default depends on its version. */
+    private static final long OPEN_FILES = 1 << 20;
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     private final AtomicReference<@Nullable Thread> background = new AtomicReference<>();
     private final MemoizedFeatureProbe negativeOomScore;
     private final MemoizedFeatureProbe privileged;
 
+    /** By the number of open files, from the highest. */
+    private final Map<Long, MemoizedFeatureProbe> openFiles =
+            new TreeMap<>(Comparator.reverseOrder());
+
+    private final FeatureProbeRunner probe;
+
     HostFeatureDetector(FeatureProbeRunner probe) {
+        this.probe = probe;
+        // An engine without CAP_SYS_RESOURCE has the hard limit of its host, as this process does.
+        for (long files : List.of(OPEN_FILES, Math.min(OPEN_FILES, ConnectionBudget.fileLimit()))) {
+            openFiles.put(
+                    files,
+                    new MemoizedFeatureProbe(() ->
+                            probe.rejectionMessage(
+                                    "open-files",
+                                    withOpenFiles(HostConfig.newHostConfig(), files))));
+        }
         this.negativeOomScore =
                 new MemoizedFeatureProbe(() ->
                         probe.rejectionMessage(
@@ -55,6 +80,7 @@ final class HostFeatureDetector implements AutoCloseable {
     private void detectQuietly() {
         try {
             oomScore(-1);
+            limitOpenFiles(HostConfig.newHostConfig());
         } catch (ContainerRuntimeException e) {
             LOG.debug("Host feature detection failed, will retry when needed", e);
         }
@@ -107,6 +133,25 @@ final class HostFeatureDetector implements AutoCloseable {
                     outcome.rejection());
         }
         return outcome.rejection() == null ? requested : 0;
+    }
+
+    /** Sets the highest limit on open files that the engine grants. */
+    void limitOpenFiles(HostConfig config) {
+        for (var each : openFiles.entrySet()) {
+            if (each.getValue().outcome().rejection() == null) {
+                withOpenFiles(config, each.getKey());
+                return;
+            }
+        }
+    }
+
+    private static HostConfig withOpenFiles(HostConfig config, long files) {
+        return config.withUlimits(List.of(new Ulimit("nofile", files, files)));
+    }
+
+    /** The snap's AppArmor profile lets no container start with {@code no-new-privileges}. */
+    boolean isSnap() {
+        return DockerRuntimeInfoReader.isSnap(probe.engine().description());
     }
 
     /** Tests the OOM score again if it was accepted, because it may be why a sandbox failed. */

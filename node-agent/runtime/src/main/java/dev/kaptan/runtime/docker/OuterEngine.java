@@ -6,6 +6,7 @@ import com.github.dockerjava.api.DockerClient;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LogSink;
+import dev.kaptan.runtime.RegistryCredentials;
 import dev.kaptan.runtime.adapter.GoArchitectures;
 import dev.kaptan.runtime.adapter.ImageReference;
 import dev.kaptan.runtime.http.EngineAddress;
@@ -59,6 +60,7 @@ public final class OuterEngine implements AutoCloseable {
      * @param architecture Go's name, such as {@code arm64}
      * @param runtime the default OCI runtime, such as {@code runc}
      * @param rootless whether the engine and its containers are in a user namespace
+     * @param snap whether it is Ubuntu's snap, which confines all but privileged containers
      */
     public record Host(
             String name,
@@ -67,7 +69,8 @@ public final class OuterEngine implements AutoCloseable {
             String architecture,
             String runtime,
             boolean rootless,
-            boolean cgroupV1) {}
+            boolean cgroupV1,
+            boolean snap) {}
 
     /**
      * An image of the engine.
@@ -123,7 +126,8 @@ public final class OuterEngine implements AutoCloseable {
                 GoArchitectures.architecture(info.path("Architecture").asText()),
                 info.path("DefaultRuntime").asText(),
                 DockerRuntimeInfoReader.isRootless(info),
-                info.path("CgroupVersion").asText().equals("1"));
+                info.path("CgroupVersion").asText().equals("1"),
+                DockerRuntimeInfoReader.isSnap(info));
     }
 
     /** Returns the image, or null if the engine does not have it. */
@@ -161,9 +165,8 @@ public final class OuterEngine implements AutoCloseable {
         new ContainerRemover(engine).remove(container);
     }
 
-    /** Pulls an image without credentials. */
-    public void pull(String reference) {
-        new DockerImagePuller(engine).run(reference, null);
+    public void pull(String reference, @Nullable RegistryCredentials login) {
+        new DockerImagePuller(engine).run(reference, login);
     }
 
     /** Loads an uncompressed archive of {@code docker save}. */
@@ -191,9 +194,15 @@ public final class OuterEngine implements AutoCloseable {
      * Builds an image.
      *
      * @param context a tar archive with a Dockerfile
+     * @param login for the registry of the base images
      * @param output receives the builder's output in pieces
      */
-    public void build(Build build, byte[] context, Consumer<String> output) throws IOException {
+    public void build(
+            Build build,
+            byte[] context,
+            @Nullable RegistryCredentials login,
+            Consumer<String> output)
+            throws IOException {
         var target =
                 "/build?forcerm=true&t=%s&target=%s&buildargs=%s&labels=%s"
                         .formatted(
@@ -204,7 +213,14 @@ public final class OuterEngine implements AutoCloseable {
         try (var progress =
                 DockerExceptionTranslator.translated(
                         Kind.OTHER,
-                        () -> engine.http().upload(target, context, TRANSFER_TIMEOUT))) {
+                        () ->
+                                engine.http()
+                                        .upload(
+                                                target,
+                                                new DockerImagePuller(engine)
+                                                        .buildAuthorization(login),
+                                                context,
+                                                TRANSFER_TIMEOUT))) {
             var messages =
                     engine.json().readerFor(JsonNode.class).<JsonNode>readValues(progress.in());
             while (messages.hasNextValue()) {

@@ -65,7 +65,7 @@ final class PodmanContainerConfigurer {
         environment.addAll(List.of(command.getEnv())); // the last value of a name counts
         command.withEnv(environment);
         var options = new ArrayList<>(DockerSecurityOptions.options(spec.security()));
-        options.add("label=disable"); // as on the other engines; volumes have no SELinux labels
+
         return profiles.withProfileFile(
                 spec.security().seccompProfile(),
                 file -> {

@@ -10,6 +10,7 @@ import dev.kaptan.runtime.tar.TarReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The tables of contents of an image archive. Each is a missing node if the archive lacks it.
@@ -63,6 +64,26 @@ public record ImageArchive(JsonNode manifest, JsonNode index) {
                         : index.path("manifests").valueStream().map(ImageArchive::name))
                 .filter(name -> !name.isEmpty())
                 .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the names under which the CRI must know an image of {@link #names}: its tag, if it
+     * has one, and the digest of its manifest. The CRI looks a name with both up by the digest.
+     */
+    List<String> referencesOf(String name) {
+        var tagged = ImageReference.qualified(ImageReference.withTag(name)).replaceFirst("@.*", "");
+        var repository = tagged.replaceFirst(":[^/]*$", "");
+        var digests =
+                index.path("manifests")
+                        .valueStream()
+                        .filter(descriptor -> name(descriptor).equals(name))
+                        .map(descriptor -> repository + "@" + descriptor.path("digest").asText())
+                        .toList();
+        // Of several manifests with one name, containerd keeps the last.
+        return Stream.concat(
+                        tagged.equals(repository) ? Stream.of() : Stream.of(tagged),
+                        digests.reversed().stream().limit(1))
                 .toList();
     }
 

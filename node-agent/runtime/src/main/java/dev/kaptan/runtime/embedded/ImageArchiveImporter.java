@@ -1,7 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.runtime.adapter.GoArchitectures;
-import dev.kaptan.runtime.adapter.ImageReference;
 import dev.kaptan.runtime.tar.CompressedStreams;
 import dev.kaptan.service.ProcessResult;
 import dev.kaptan.service.Program;
@@ -38,8 +37,11 @@ public final class ImageArchiveImporter {
      */
     public List<String> load(InputStream archive) throws IOException, InterruptedException {
         var names = new ArrayList<String>();
-        for (var name : copy(CompressedStreams.decompress(archive)).names()) {
-            names.add(requireComplete(rename(name, name)));
+        var contents = copy(CompressedStreams.decompress(archive));
+        for (var name : contents.names()) {
+            var references = contents.referencesOf(name);
+            rename(name, references);
+            names.add(requireComplete(references.getFirst()));
         }
         if (names.isEmpty()) {
             throw new IOException(
@@ -100,17 +102,16 @@ public final class ImageArchiveImporter {
         }
     }
 
-    /**
-     * Gives an image the long form of a reference, which is the only one that the CRI looks for,
-     * and returns that.
-     */
-    String rename(String name, String reference) throws IOException {
-        var qualified = ImageReference.qualified(ImageReference.withTag(reference));
-        if (!name.equals(qualified)) {
-            ctr("images", "tag", "--force", name, qualified);
+    /** Replaces an image's name with long forms, which are the only ones that the CRI looks for. */
+    void rename(String name, List<String> references) throws IOException {
+        for (var reference : references) {
+            if (!reference.equals(name)) {
+                ctr("images", "tag", "--force", name, reference);
+            }
+        }
+        if (!references.contains(name)) {
             ctr("images", "remove", name);
         }
-        return qualified;
     }
 
     private List<String> ctr(String... arguments) throws IOException {

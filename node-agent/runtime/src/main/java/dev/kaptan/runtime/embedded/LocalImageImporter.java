@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -111,7 +112,9 @@ public final class LocalImageImporter {
         }
         // Podman finds its image localhost/app for the name app, and exports it so.
         if (!copied.firstTag().isEmpty()) {
-            importer.rename(ImageReference.qualified(copied.firstTag()), reference);
+            importer.rename(
+                    ImageReference.qualified(copied.firstTag()),
+                    List.of(ImageReference.qualified(ImageReference.withTag(reference))));
         }
         var id = copied.firstId();
         var deadline = Deadline.in(VISIBLE_TIMEOUT);

@@ -161,8 +161,10 @@ public final class EngineHttpClient implements DockerHttpClient {
     }
 
     /** Posts a tar archive, and opens the streaming response. */
-    public EngineStream upload(String target, byte[] archive, Duration extraTimeout) {
-        var headers = Map.of("Content-Type", "application/x-tar");
+    public EngineStream upload(
+            String target, Map<String, String> others, byte[] archive, Duration extraTimeout) {
+        var headers = new HashMap<>(others);
+        headers.put("Content-Type", "application/x-tar");
         return open("POST", target, headers, archive, callTimeout.plus(extraTimeout));
     }
 

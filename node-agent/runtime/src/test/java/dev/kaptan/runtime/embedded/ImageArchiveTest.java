@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,5 +44,23 @@ class ImageArchiveTest {
         var archive = ImageArchive.read(new ByteArrayInputStream(bytes.toByteArray()));
 
         assertThat(String.join(" ", archive.names())).isEqualTo(names);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "r:5000/a:1, r:5000/a:1 r:5000/a@sha256:0",
+        "r:5000/a@sha256:0, r:5000/a@sha256:0",
+        "a:1@sha256:0, docker.io/library/a:1 docker.io/library/a@sha256:0"
+    })
+    void anImageIsKnownByItsTagAndItsDigest(String name, String references) throws IOException {
+        var index =
+                "{'manifests': [{'digest': 'sha256:0', 'annotations': {'io.containerd.image.name':"
+                        + " '%s'}}]}";
+        var archive =
+                new ImageArchive(
+                        MissingNode.getInstance(),
+                        new ObjectMapper().readTree(index.formatted(name).replace('\'', '"')));
+
+        assertThat(archive.referencesOf(name)).containsExactly(references.split(" "));
     }
 }

@@ -272,7 +272,7 @@ final class InMemoryNode implements AutoCloseable {
                             environment,
                             each -> Map.of(),
                             new ContainerSpecFactory(
-                                    MEMORY, new SeccompProfileLoader(directory, true)),
+                                    MEMORY, new SeccompProfileLoader(directory, true, List.of())),
                             hooks,
                             killer,
                             events,

@@ -589,7 +589,7 @@ roles:
 - name: kaptan:node-dns
   namespace: kube-system
   rules:
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [kube-dns], verbs: [list, watch]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [kube-dns, coredns, coredns-custom], verbs: [list, watch]}
   groups: ["system:nodes"]
 clusterRoleBindings:
 - {name: cluster-admin, role: cluster-admin, groups: ["system:masters"]}

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.admin.container;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.docker.DockerLogins;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.FileLimit;
@@ -99,15 +100,30 @@ public final class ContainerCluster implements AutoCloseable {
      * @param config the saved options with the flags applied
      * @param specified the settings that the command line has flags for
      */
-    public int up(ClusterConfig config, Set<ClusterSetting> specified, StagedArguments files)
+    public int up(ClusterConfig config, Set<ClusterSetting> specified, StagedArguments staged)
             throws IOException, InterruptedException {
         var spec = NodeContainerSpec.of(config, System.getenv());
         var command = upCommand(config, specified);
+        StagedArguments files =
+                () -> {
+                    shareLogins(config.path(ClusterSetting.DOCKER_LOGIN));
+                    return staged.stage();
+                };
         int code = isRunning() ? join(command, files) : start(spec, config, command, files);
         if (code == 0) {
             exportFiles();
         }
         return code;
+    }
+
+    /** The container can run no credential helper, so each start renews a copy of the logins. */
+    private void shareLogins(@Nullable Path config) throws IOException, InterruptedException {
+        container.shell(
+                new ByteArrayInputStream(
+                        config == null ? new byte[0] : new DockerLogins(config).withoutHelpers()),
+                OutputStream.nullOutputStream(),
+                "umask 077 && cat >\"$1\" && { [ -s \"$1\" ] || rm \"$1\"; }",
+                data + "/" + cluster.layout().dockerLogins().getFileName());
     }
 
     /** The engine may have just restarted the container, whose entrypoint starts the cluster. */
@@ -244,6 +260,7 @@ public final class ContainerCluster implements AutoCloseable {
         // The directory must be marked as Kaptan's before it holds other files.
         files.add(cluster.layout().marker());
         files.add(cluster.layout().config());
+        Stream.of(cluster.layout().fileRegistries()).filter(Files::exists).forEach(files::add);
         var script =
                 """
                 mkdir -p "$1" && cd "$1" || exit

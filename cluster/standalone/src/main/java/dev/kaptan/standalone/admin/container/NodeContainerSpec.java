@@ -54,10 +54,10 @@ record NodeContainerSpec(int port, List<Path> directories, List<String> environm
         return new NodeContainerSpec(
                 config.number(ClusterSetting.PORT),
                 Stream.of(
-                                config.mounts().stream(),
+                                config.paths(ClusterSetting.MOUNT).stream(),
                                 config.nodeMountSources().stream(),
-                                Stream.of(ClusterSetting.MANIFESTS, ClusterSetting.PLUGINS)
-                                        .flatMap(each -> Stream.ofNullable(config.path(each))))
+                                config.paths(ClusterSetting.MANIFESTS).stream(),
+                                config.paths(ClusterSetting.PLUGINS).stream())
                         .flatMap(paths -> paths)
                         .map(NodeContainerSpec::requireShareable)
                         .distinct()

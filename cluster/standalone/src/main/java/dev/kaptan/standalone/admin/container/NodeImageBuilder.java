@@ -2,11 +2,16 @@ package dev.kaptan.standalone.admin.container;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.runtime.ContainerRuntimeException;
+import dev.kaptan.runtime.RegistryCredentials;
 import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.docker.DockerLogins;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.Sha256;
+import dev.kaptan.standalone.engine.DockerEndpointFinder;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.standalone.supervisor.install.Installation;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +67,7 @@ public record NodeImageBuilder(
             build();
         } else if (engine.image(name) == null) {
             progress.accept("Pulling " + name);
-            engine.pull(name);
+            engine.pull(name, login(name));
         }
         var image = Objects.requireNonNull(engine.image(name));
         var architecture = engine.host().architecture();
@@ -93,6 +98,7 @@ public record NodeImageBuilder(
                     new OuterEngine.Build(
                             name(), "node", arguments(), Map.of(SOURCE_LABEL, source)),
                     TarArchives.of(context, files),
+                    login(BASE_IMAGE),
                     text -> {
                         output.append(text);
                         SLOW_STEP
@@ -107,6 +113,10 @@ public record NodeImageBuilder(
                 && !previous.id().equals(Objects.requireNonNull(engine.image(name())).id())) {
             removeIfUnused(previous.id());
         }
+    }
+
+    private static @Nullable RegistryCredentials login(String image) {
+        return new DockerLogins(DockerEndpointFinder.current().configFile()).forImage(image);
     }
 
     /** The message of a failed RUN repeats its command, and the reason is in the output. */

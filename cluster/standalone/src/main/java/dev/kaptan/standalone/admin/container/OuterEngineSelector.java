@@ -72,7 +72,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
 
     /**
      * Returns whether the engine's networks are in a VM or in a user namespace, where this host's
-     * processes cannot reach them.
+     * processes cannot reach them, or whether it cannot mount their files.
      *
      * @param required whether to fail if the engine does not respond. A context usually names a
      *     stopped VM then, with which a cluster on this host would never work
@@ -83,7 +83,7 @@ public record OuterEngineSelector(ClusterHandle cluster) {
         }
         try (var engine = new OuterEngine(address)) {
             var host = engine.host();
-            return host.rootless() || !isThisHost(host);
+            return host.rootless() || host.snap() || !isThisHost(host);
         } catch (ContainerRuntimeException e) {
             if (required) {
                 throw e;

@@ -66,12 +66,12 @@ public final class ManifestReconciler implements AutoCloseable {
      */
     public ManifestReconciler(
             Supplier<KubernetesClient> clients,
-            Path folder,
+            List<Path> roots,
             @Nullable String node,
             Consumer<List<String>> report,
             InstantSource clock) {
         this.clients = clients;
-        this.manifestDirectory = new ManifestDirectory(folder);
+        this.manifestDirectory = new ManifestDirectory(roots);
         this.node = node;
         this.report = report;
         this.clock = clock;
@@ -139,7 +139,7 @@ public final class ManifestReconciler implements AutoCloseable {
             retryLater();
         } catch (RuntimeException e) { // thrown by the client for an unexpected object
             publishReport(
-                    List.of("%s cannot be applied: %s".formatted(manifestDirectory.root(), e)));
+                    List.of("%s cannot be applied: %s".formatted(manifestDirectory.describe(), e)));
             retryLater();
         }
     }
@@ -160,7 +160,7 @@ public final class ManifestReconciler implements AutoCloseable {
         publishReport(
                 List.of(
                         "%s %s: its objects are left unchanged"
-                                .formatted(manifestDirectory.root(), reason)));
+                                .formatted(manifestDirectory.describe(), reason)));
     }
 
     private void applyChanged(KubernetesClient api, Map<String, FileVersion> files) {
@@ -184,7 +184,7 @@ public final class ManifestReconciler implements AutoCloseable {
             retryLater();
         }
         var lines = new ArrayList<String>();
-        lines.add("%d objects from %s".formatted(result.objects(), manifestDirectory.root()));
+        lines.add("%d objects from %s".formatted(result.objects(), manifestDirectory.describe()));
         result.problems().values().forEach(lines::addAll);
         lines.addAll(result.kept().values());
         publishReport(lines);

@@ -2,6 +2,7 @@ package dev.kaptan.standalone.config.manifests;
 
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.standalone.datadir.ClusterConfig;
+import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.join.ControlPlaneConfig;
 
@@ -32,28 +33,31 @@ public record ManifestsOptionHandler(Path dataDirectory) {
      * Validates the {@code --manifests} flag. A directory saved by an earlier start is not
      * validated and may be missing.
      *
-     * @throws UserException if the value is not a directory
+     * @throws UserException if a value does not exist
      */
-    public static void requireDirectory(@Nullable String flag) {
-        if (flag != null && !flag.equals(ClusterConfig.NONE) && !Files.isDirectory(Path.of(flag))) {
-            throw new UserException(
-                    "--manifests must be a directory with YAML or JSON files, or none, not "
-                            + flag);
+    public static void requireExisting(@Nullable String flag) {
+        for (var path :
+                flag == null || flag.equals(ClusterConfig.NONE)
+                        ? List.<String>of()
+                        : ClusterSetting.MANIFESTS.split(flag)) {
+            if (!Files.isDirectory(Path.of(path)) && !Files.isRegularFile(Path.of(path))) {
+                throw new UserException(
+                        "--manifests must be a directory or a file with YAML or JSON, or none, not "
+                                + path);
+            }
         }
     }
 
-    /**
-     * Deletes the last report and returns a new reconciler, or null if {@code directory} is null.
-     */
+    /** Deletes the last report and returns a new reconciler, or null if there are no roots. */
     public @Nullable ManifestReconciler createReconciler(
-            @Nullable Path directory, Supplier<KubernetesClient> clients) throws IOException {
+            List<Path> roots, Supplier<KubernetesClient> clients) throws IOException {
         Files.deleteIfExists(reportFile());
         var plane = ControlPlaneConfig.read(dataDirectory);
-        return directory == null
+        return roots.isEmpty()
                 ? null
                 : new ManifestReconciler(
                         clients,
-                        directory,
+                        roots,
                         plane == null ? null : plane.node(),
                         this::report,
                         InstantSource.system());

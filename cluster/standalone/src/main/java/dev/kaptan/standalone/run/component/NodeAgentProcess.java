@@ -88,6 +88,8 @@ final class NodeAgentProcess implements Component {
         var config = options.features().config();
         config.list(ClusterSetting.NODE_MOUNT, node)
                 .forEach(each -> command.add("--node-mount=" + each));
+        config.list(ClusterSetting.DOCKER_LOGIN)
+                .forEach(each -> command.add("--docker-login=" + each));
         config.list(ClusterSetting.SET).stream()
                 .filter(each -> each.startsWith("kaptan.agent."))
                 .forEach(each -> command.add("--set=" + each));

@@ -35,7 +35,7 @@ class ManifestApplierTest {
     void aFileThatCannotBeParsedKeepsItsObjectsAndBlocksNoOther() throws Exception {
         try (var server = new TestApiServer()) {
             var client = server.client;
-            var directory = new ManifestDirectory(folder);
+            var directory = new ManifestDirectory(List.of(folder));
             Files.writeString(folder.resolve("a.yaml"), CONFIG_MAP.formatted("kept"));
             ManifestApplier.of(client, directory, null, List.of("a.yaml"), List.of("a.yaml"));
             Files.writeString(folder.resolve("a.yaml"), "&self {kind: List, items: [*self]}");
@@ -64,7 +64,11 @@ class ManifestApplierTest {
             throws IOException {
         Files.writeString(folder.resolve("a.yaml"), String.join("\n---\n", objects));
         return ManifestApplier.of(
-                client, new ManifestDirectory(folder), null, List.of("a.yaml"), List.of("a.yaml"));
+                client,
+                new ManifestDirectory(List.of(folder)),
+                null,
+                List.of("a.yaml"),
+                List.of("a.yaml"));
     }
 
     private static void createOwned(KubernetesClient client, String yaml, HasMetadata owner) {
@@ -225,7 +229,7 @@ class ManifestApplierTest {
             var result =
                     ManifestApplier.of(
                             server.client,
-                            new ManifestDirectory(folder, 8 << 20),
+                            new ManifestDirectory(List.of(folder), 8 << 20),
                             null,
                             files,
                             files);
@@ -245,7 +249,7 @@ class ManifestApplierTest {
     @Test
     void aHostPrunesOnlyWhatNoOtherHostHasInItsDirectory() throws Exception {
         try (var server = new TestApiServer()) {
-            var directory = new ManifestDirectory(folder);
+            var directory = new ManifestDirectory(List.of(folder));
             for (var name : List.of("first", "second", "both")) {
                 Files.writeString(folder.resolve(name), CONFIG_MAP.formatted(name));
             }
@@ -266,5 +270,17 @@ class ManifestApplierTest {
 
             assertThat(maps.withName("both").get()).isNull();
         }
+    }
+
+    @Test
+    void singleFilesAndSeveralDirectoriesAreNamedByTheirPaths() throws Exception {
+        var file = Files.writeString(folder.resolve("seed"), "one");
+        var other =
+                Files.writeString(
+                        Files.createDirectory(folder.resolve("more")).resolve("a.yaml"), "two");
+        var directory = new ManifestDirectory(List.of(file, other.getParent()));
+
+        assertThat(directory.files()).containsOnlyKeys(file.toString(), other.toString());
+        assertThat(directory.text(other.toString())).isEqualTo("two");
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Creates the bridge network, or accepts an existing one with the same settings. */
@@ -35,7 +36,13 @@ public final class DockerBridgeProvisioner {
 
     private final DockerClient engine;
 
-    public DockerBridgeProvisioner(DockerClient engine) {
+    private final Supplier<String> firewall;
+
+    /**
+     * @param firewall returns the engine's firewall backend; empty if it names none
+     */
+    public DockerBridgeProvisioner(DockerClient engine, Supplier<String> firewall) {
+        this.firewall = firewall;
         this.engine = engine;
     }
 
@@ -156,7 +163,19 @@ public final class DockerBridgeProvisioner {
                 .withEnableIpv6(config.size() > 1)
                 .withIpam(new Network.Ipam().withConfig(config))
                 .withLabels(Map.of(LABEL, desired.name()))
+                .withOptions(options())
                 .exec();
+    }
+
+    /**
+     * The nftables backend has no chain for exceptions, and would drop all that is routed to Pods.
+     * The service proxy's rules decide that instead.
+     */
+    private Map<String, String> options() {
+        var mode = "com.docker.network.bridge.gateway_mode_";
+        return firewall.get().startsWith("nftables")
+                ? Map.of(mode + "ipv4", "nat-unprotected", mode + "ipv6", "nat-unprotected")
+                : Map.of();
     }
 
     private static void check(NetworkSettings.SharedNetwork desired, Network found) {
