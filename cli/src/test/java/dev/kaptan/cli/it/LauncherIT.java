@@ -263,6 +263,29 @@ class LauncherIT {
                 .contains("Java 25 or newer is required");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Library/Java/JavaVirtualMachines/a/Contents/Home",
+                "brew/opt/openjdk/libexec/openjdk.jdk/Contents/Home",
+                ".asdf/installs/java/a"
+            })
+    void theBuildAndTheLauncherFindTheSameJava(String place) throws Exception {
+        var bin = Files.createDirectories(directory.resolve(place).resolve("bin"));
+        Files.writeString(bin.resolveSibling("release"), "JAVA_VERSION=\"999\"\n");
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
+        Files.createSymbolicLink(bin.resolve("javac"), Path.of("/bin/echo"));
+        var script = Files.readString(Path.of(BUILT.get("KAPTAN_DIST"), "bin/kaptan"));
+        var copy = Files.writeString(bin.resolve("kaptan"), script.replace("-ge 25", "-ge 999"));
+        var home = Map.of("HOME", directory.toString(), "HOMEBREW_PREFIX", directory + "/brew");
+
+        var build = ExternalCommand.of("sh", copy.toString(), "--print-jdk").with(home);
+        var launcher = ExternalCommand.of("sh", copy.toString(), "up").with(home);
+
+        assertThat(build.run(TIMEOUT).orThrow()).contains(place);
+        assertThat(launcher.run(TIMEOUT).orThrow()).contains("dev.kaptan.cli.Main up");
+    }
+
     @Test
     void rootIsWarnedAboutFilesThatOtherUsersCanReplace() throws Exception {
         assumeThat(System.getProperty("user.name")).isEqualTo("root");
