@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.device;
 
+import java.util.Collections;
+import java.util.Collection;
 import dev.kaptan.client.resource.ResourceLists;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -47,30 +49,40 @@ final class ExtendedResourceRequests {
     }
 
     private void addResource(String resource, String deviceClass) {
-        var reusable = new ArrayList<DeviceRequest>();
-        for (int i = containers.size() - 1; i >= 0; i--) {
-            Container container = containers.get(i);
-            boolean isSidecar = i < initContainers && "Always".equals(container.getRestartPolicy());
-            long missing = amount(container, resource);
-            if (i < initContainers && !isSidecar) {
-                missing = reuse(reusable, container, resource, missing);
-            }
-            if (missing > 0) {
-                DeviceRequest request = request(name(i, resource), deviceClass, missing);
+        var lasting = new TreeMap<Integer, DeviceRequest>();
+        for (int i = 0; i < containers.size(); i++) {
+            long amount = amount(containers.get(i), resource);
+            if (amount > 0 && !endsEarly(i)) {
+                DeviceRequest request = request(name(i, resource), deviceClass, amount);
+                lasting.put(i, request);
                 requests.add(request);
-                map(container, resource, request);
-                if (!isSidecar) {
-                    reusable.add(request);
-                }
+                map(containers.get(i), resource, request);
             }
+        }
+        var lacking = new TreeMap<Integer, Long>();
+        for (int i = 0; i < initContainers; i++) {
+            long missing = endsEarly(i) ? reuse(lasting.tailMap(i).values(), containers.get(i), resource) : 0;
+            if (missing > 0) {
+                lacking.put(i, missing);
+            }
+        }
+        if (!lacking.isEmpty()) {
+            var largest = Collections.max(lacking.entrySet(), Map.Entry.comparingByValue());
+            DeviceRequest shared = request(name(largest.getKey(), resource), deviceClass, largest.getValue());
+            requests.add(shared);
+            lacking.keySet().forEach(i -> map(containers.get(i), resource, shared));
         }
     }
 
+    /** Returns whether a container ends before the next one starts. */
+    private boolean endsEarly(int container) {
+        return container < initContainers && !"Always".equals(containers.get(container).getRestartPolicy());
+    }
+
     /** Returns how many devices the container still lacks. */
-    private long reuse(
-            List<DeviceRequest> reusable, Container container, String resource, long amount) {
-        long missing = amount;
-        for (DeviceRequest request : reusable) {
+    private long reuse(Collection<DeviceRequest> later, Container container, String resource) {
+        long missing = amount(container, resource);
+        for (DeviceRequest request : later) {
             if (missing > 0) {
                 map(container, resource, request);
                 missing -= request.getExactly().getCount();
