@@ -148,7 +148,8 @@ sealed interface ContainerDecision {
     private static ContainerDecision forRunning(
             PodContainer spec, Container running, PodSnapshot view) {
         if (spec.role() == PodContainer.ContainerRole.INIT) {
-            return new NoAction(true); // as upstream, it runs to its end even if its image changes
+            // As upstream, it runs to its end even if its image changes.
+ return resized(spec, running, view);
         }
         var grace = PodAccessors.gracePeriod(view.pod());
         if (!spec.hash().equals(running.labels().get(ContainerLabels.HASH))) {

@@ -50,7 +50,7 @@ public record ResizeState(
                     var size = latest == null ? null : sizes.get(latest.id());
                     return ObservedPod.isRunning(latest)
                             && size != null
-                            && desired.role() != PodContainer.ContainerRole.INIT
+                            
                             && !size.isEquivalentTo(ResizableResources.of(desired));
                 });
     }

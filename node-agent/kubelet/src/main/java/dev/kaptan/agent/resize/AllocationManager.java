@@ -123,7 +123,7 @@ public final class AllocationManager {
         for (var container : PodContainer.all(pod)) {
             var latest = observed.latest(container.name());
             var label = latest == null ? null : latest.labels().get(ContainerLabels.SIZE);
-            if (label != null && container.role() != PodContainer.ContainerRole.INIT) {
+            if (label != null) {
                 allocated.put(container.name(), ResizableResources.parse(label));
             }
         }
@@ -135,9 +135,7 @@ public final class AllocationManager {
         var uid = PodAccessors.uid(pod);
         var allocated = new HashMap<String, ResizableResources>();
         for (var container : PodContainer.all(pod)) {
-            if (container.role() != PodContainer.ContainerRole.INIT) {
-                allocated.put(container.name(), ResizableResources.of(container));
-            }
+            allocated.put(container.name(), ResizableResources.of(container));
         }
         var applied = new HashMap<>(allocation(uid).applied());
         applied.keySet()

@@ -66,8 +66,7 @@ final class ContainerStatusGenerator {
                     .withRestartCount(latest.attempt())
                     .withUser(user(latest.user()));
         }
-        if (container.role() == ContainerRole.MAIN || container.role() == ContainerRole.SIDECAR) {
-            addResources(status, container, latest);
+        if (container.role() != ContainerRole.EPHEMERAL) { addResources(status, container, latest);
         }
         return status.build();
     }

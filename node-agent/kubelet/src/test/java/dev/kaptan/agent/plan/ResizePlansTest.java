@@ -50,6 +50,17 @@ class ResizePlansTest {
     }
 
     @Test
+    void resizesARunningInitContainer() {
+        var pod = TestPods.withInits(TestPods.pod("Always", container("a", "1Gi")), container("init", "2Gi"));
+        var podRuntime = new FakePodRuntime(pod).sandbox(0, true);
+        podRuntime.running("init", 0);
+        setCurrentSize(podRuntime, 0, "limits.memory=1Gi");
+
+        assertThat(PodActionPlanner.plan(podRuntime.view()).steps())
+                .containsExactly(new PodAction.ResizeContainer(podRuntime.containers.getFirst()));
+    }
+
+    @Test
     void ignoresEqualQuantitiesInAnotherNotation() {
         var podRuntime = running(container("a", "1Gi"));
         setCurrentSize(podRuntime, 0, "limits.memory=1024Mi");
