@@ -61,8 +61,8 @@ implemented:
   ClearingNominatedNodeNameAfterBinding: BindingSubresource
   ClusterTrustBundle: ClusterTrustBundleStrategy
   ClusterTrustBundleProjection: CertificateProjector
-  ComponentFlagz: ZPages
-  ComponentStatusz: ZPages
+  ComponentFlagz: DebugEndpoints
+  ComponentStatusz: DebugEndpoints
   ConstrainedImpersonation: ImpersonationMode
   ContainerRestartRules: ContainerRestartRules
   CRDObservedGenerationTracking: DisabledFields

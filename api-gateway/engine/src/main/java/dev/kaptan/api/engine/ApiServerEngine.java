@@ -14,11 +14,11 @@ import dev.kaptan.api.engine.bootstrap.BootstrapTaskScheduler;
 import dev.kaptan.api.engine.bootstrap.ClusterBootstrap;
 import dev.kaptan.api.engine.bootstrap.IdentityLease;
 import dev.kaptan.api.engine.bootstrap.StartupSteps;
+import dev.kaptan.api.engine.endpoints.discovery.DebugEndpoints;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheck;
 import dev.kaptan.api.engine.endpoints.discovery.HealthCheckRunner;
 import dev.kaptan.api.engine.endpoints.discovery.NonResourceHandler;
 import dev.kaptan.api.engine.endpoints.discovery.OidcDiscoveryHandler;
-import dev.kaptan.api.engine.endpoints.discovery.ZPages;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowControlRules;
 import dev.kaptan.api.engine.endpoints.flowcontrol.FlowRulesCache;
 import dev.kaptan.api.engine.endpoints.output.ResponseEncoder;
@@ -194,7 +194,8 @@ final class ApiServerEngine implements ApiServer {
                         () -> disabledKinds.removeFrom(registry.current().kinds()),
                         aggregation::versions,
                         health,
-                        new ZPages(resources.kinds().release(), config.flags(), config.clock()),
+                        new DebugEndpoints(
+                                resources.kinds().release(), config.flags(), config.clock()),
                         IpAddress.withPort(
                                 config.network().advertiseAddress(),
                                 config.network().advertisePort()));

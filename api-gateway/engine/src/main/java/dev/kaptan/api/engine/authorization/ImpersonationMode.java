@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.authorization;
 
+import dev.kaptan.api.engine.authentication.ServiceAccountName;
 import dev.kaptan.api.engine.authorization.node.NodeIdentity;
 import dev.kaptan.api.model.names.DomainNameValidation;
 import dev.kaptan.plugin.authentication.User;

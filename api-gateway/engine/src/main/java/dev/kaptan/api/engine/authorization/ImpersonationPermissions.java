@@ -1,5 +1,6 @@
 package dev.kaptan.api.engine.authorization;
 
+import dev.kaptan.api.engine.authentication.ServiceAccountName;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 

@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.authorization.node;
 
-import dev.kaptan.api.engine.authorization.ServiceAccountName;
+import dev.kaptan.api.engine.authentication.ServiceAccountName;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.plugin.authentication.User;
 

@@ -123,7 +123,7 @@ public final class NonResourceHandler {
     private final Supplier<Kinds> kinds;
     private final Supplier<List<AggregatedGroupVersion>> remote;
     private final HealthEndpoints health;
-    private final ZPages zPages;
+    private final DebugEndpoints debug;
     private final String serverAddress;
     private ApiDocuments apiDocuments;
 
@@ -138,9 +138,9 @@ public final class NonResourceHandler {
             Supplier<Kinds> kinds,
             Supplier<List<AggregatedGroupVersion>> remote,
             HealthCheckRunner checks,
-            ZPages zPages,
+            DebugEndpoints debug,
             String serverAddress) {
-        this.zPages = zPages;
+        this.debug = debug;
         this.kinds = kinds;
         this.remote = remote;
         this.health = new HealthEndpoints(checks);
@@ -191,7 +191,7 @@ public final class NonResourceHandler {
                 }
                 yield health.serviceLevelIndicators();
             }
-            case "statusz", "flagz" -> zPages.serve(request.info().path(), request.accept());
+            case "statusz", "flagz" -> debug.serve(request.info().path(), request.accept());
             case "healthz", "livez", "readyz" ->
                     health.serve(
                             parts.getFirst(),
@@ -312,7 +312,7 @@ public final class NonResourceHandler {
                     .forEach(version -> paths.add("/apis/" + group + "/" + version));
         }
         paths.addAll(FIXED_PATHS);
-        paths.addAll(zPages.paths());
+        paths.addAll(debug.paths());
         ObjectNode document = Json.object();
         ArrayNode array = document.putArray("paths");
         paths.stream().distinct().sorted().forEach(array::add);

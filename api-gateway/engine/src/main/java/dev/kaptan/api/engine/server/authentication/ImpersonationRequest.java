@@ -1,6 +1,6 @@
 package dev.kaptan.api.engine.server.authentication;
 
-import dev.kaptan.api.engine.authorization.ServiceAccountName;
+import dev.kaptan.api.engine.authentication.ServiceAccountName;
 import dev.kaptan.api.engine.server.exchange.Exchange;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.plugin.authentication.User;

@@ -9,7 +9,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.junit.jupiter.api.Test;
 
-class ZPagesTest {
+class DebugEndpointsTest {
 
     @Test
     void servesTextUnlessTheClientNamesTheKind() {

@@ -1,4 +1,4 @@
-package dev.kaptan.api.engine.authorization;
+package dev.kaptan.api.engine.authentication;
 
 import dev.kaptan.api.model.names.NameValidation;
 

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Serves {@code /statusz} (KEP-4827) and {@code /flagz} (KEP-4828), as text or as objects. */
-public final class ZPages {
+public final class DebugEndpoints {
 
     private static final String COMPONENT = "kube-apiserver";
     private static final String GROUP = "config.k8s.io";
@@ -34,7 +34,7 @@ public final class ZPages {
     private final Clock clock;
     private final Instant started;
 
-    public ZPages(KubernetesRelease release, Map<String, String> flags, Clock clock) {
+    public DebugEndpoints(KubernetesRelease release, Map<String, String> flags, Clock clock) {
         this.release = release;
         this.flags = new TreeMap<>(flags);
         this.clock = clock;
