@@ -40,8 +40,7 @@ final class CriImageClient {
      */
     private static final Duration PULL_TIMEOUT = Duration.ofHours(2);
 
-    /** The number of {@code AuthConfig.identity_token} in the CRI. */
-    private static final int IDENTITY_TOKEN = 5;
+    
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -163,15 +162,7 @@ final class CriImageClient {
      */
     private static AuthConfig authorization(RegistryCredentials credentials) {
         if (credentials.isIdentityToken()) {
-            var token =
-                    UnknownFieldSet.Field.newBuilder()
-                            .addLengthDelimited(ByteString.copyFromUtf8(credentials.password()));
-            return AuthConfig.newBuilder()
-                    .setUnknownFields(
-                            UnknownFieldSet.newBuilder()
-                                    .addField(IDENTITY_TOKEN, token.build())
-                                    .build())
-                    .build();
+            return AuthConfig.newBuilder().setIdentityToken(credentials.password()).build();
         }
         return AuthConfig.newBuilder()
                 .setUsername(credentials.username())
