@@ -62,6 +62,8 @@ class DurableFilesRuleTest {
                     entry("CommandErrors", SCRATCH),
                     entry("ContainerCluster", SCRATCH),
                     entry("ImageLoader", SCRATCH),
+                    entry("StandardInputCopy", SCRATCH),
+                    entry("NodeMounts", "creates an empty mount point at each use"),
                     entry("DeepDirectories", SCRATCH),
                     entry("ReplacedState", SCRATCH),
                     entry("DockerLayerReader", SCRATCH),

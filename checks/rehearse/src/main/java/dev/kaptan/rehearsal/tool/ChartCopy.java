@@ -14,7 +14,7 @@ public final class ChartCopy {
     /** Returns a chart with another {@code values.yaml}. */
     public static Path withDefaults(Path chart, JsonNode values, Tools tools) throws IOException {
         var copy = without("values.yaml", chart, tools);
-        Files.copy(tools.write(List.of(values)), copy.resolve("values.yaml"));
+        Files.createSymbolicLink(copy.resolve("values.yaml"), tools.write(List.of(values)));
         return copy;
     }
 
