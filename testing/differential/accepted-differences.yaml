@@ -19,9 +19,10 @@
   cases: ^scenario
   values: 'f:status\.f:terminatingReplicas: upstream <absent>'
 - area: Custom resources
-  difference: The bounds of an integer must be integers, an error about the type of a number may name its format, and a CRD gets a warning for an unknown format of a number.
+  difference: The bounds of an integer must be integers, and an error about the type of a number may name its format.
   reason: Version skew. The libraries of Kubernetes 1.36 do this, and 1.34 ignores the formats of numbers.
-  cases: '^crd (value \w+|ratcheting) (fractionalBounds |(int32|int64|float|double) .*(true|\{.*\})$)|^crd definition integer format|^generated CustomResourceDefinition/\w+ \w+ \S+/properties/spec/format='
+  releases: ["1.34", "1.35"]
+  cases: '^crd (value \w+|ratcheting) (fractionalBounds |(int32|int64|float|double) .*(true|\{.*\})$)|^crd definition integer format'
   values: .
 - area: API requests
   difference: A YAML body cannot have tabs between its tokens, unless it is JSON. kubectl sends JSON.
@@ -31,6 +32,7 @@
 - area: API requests
   difference: IP addresses with leading zeros, and IPv4 addresses in IPv6 notation, are rejected in every release.
   reason: Version skew. Kubernetes 1.34 warns about them, and 1.36 rejects them (KEP-4858).
+  releases: ["1.34", "1.35"]
   cases: '^generated .*("0\d+\.\d+\.\d+\.\d+"|\.01"|"::ffff:)'
   values: '^code: upstream 20\d, Kaptan 422|^warnings.*non-standard IP'
 - area: API requests
@@ -51,18 +53,68 @@
 - area: API requests
   difference: The DRA field `shareID` is dropped before a status is validated while its feature is disabled.
   reason: Version skew. Kubernetes 1.34 drops it afterwards, and loses the status of the device (KEP-5075).
+  releases: ["1.34"]
   cases: ^generated ResourceClaim.*/shareID=
   values: .
 - area: API requests
   difference: The status of a ServiceCIDR can be written only through its subresource.
   reason: Version skew. A create or update could set the status until Kubernetes 1.36 (`ServiceCIDRStatusFieldWiping`).
+  releases: ["1.34", "1.35"]
   cases: ^generated ServiceCIDR/\w+ ((create|update) /status|status /spec)
   values: '^object\.(status|metadata\.managedFields)'
 - area: API requests
   difference: The client owns the default `pullPolicy` of an image volume.
   reason: Version skew. Image volumes are disabled in Kubernetes 1.34, which sets no default (KEP-4639).
+  releases: ["1.34"]
   cases: ^generated Pod.*/image(=\{\}|/reference)
   values: 'managedFields.*\.f:image[.:]'
+- area: API requests
+  difference: An update of a Job or NetworkPolicy may have an invalid `generateName`, and a `distinctAttribute` beside a `matchAttribute` is validated.
+  reason: Version skew. Kubernetes 1.37 does so, and `messages.yaml` sees neither the operation nor the other fields.
+  releases: ["1.34", "1.35", "1.36"]
+  cases: '^generated ((Job|NetworkPolicy)/\w+ \w+ /metadata/generateName|ResourceClaim/.*/distinctAttribute)'
+  values: '^code: upstream 422 \[causes\.metadata\.generateName], Kaptan 200|^code: upstream 20\d, Kaptan 422 \[\S+distinctAttribute]'
+- area: API requests
+  difference: An empty `resourceClaimStatuses` does not clear those of a Pod.
+  reason: A Go artifact. Upstream tells a nil slice from an empty one.
+  releases: ["1.37"]
+  cases: '^generated Pod/\w+ \w+ /status/resourceClaimStatuses=\[]'
+  values: resourceClaimStatuses
+- area: API requests
+  difference: An FQDN endpoint that looks like an IP address with leading zeros gets no warning.
+  reason: An artifact of upstream, which checks every address of an EndpointSlice as if it were an IP address.
+  cases: '^generated EndpointSlice/.*"FQDN"'
+  values: '^warnings.*non-standard IP'
+- area: API requests
+  difference: "`fileKeyRef.optional` is not defaulted to `false`."
+  reason: Stored objects get no defaults when they are read. A stored Deployment would then never equal its ReplicaSets, and a stored Pod could not be updated.
+  releases: ["1.35", "1.36", "1.37"]
+  cases: '^generated .*/(fileKeyRef|env|valueFrom)'
+  values: 'fileKeyRef\.optional: upstream false|^code: upstream 200, Kaptan 422 \[causes\.spec]|managedFields'
+- area: API requests
+  difference: The status of a DeviceTaintRule can be shown as a Table, and nobody owns a defaulted `timeAdded`.
+  reason: An artifact of upstream, whose status endpoint of that kind has no table converter, and which reads the clock while it decodes.
+  releases: ["1.37"]
+  cases: ^generated DeviceTaintRule/
+  values: 'upstream 406|f:timeAdded'
+- area: Error messages
+  difference: The error for an allocated device's pool names the invalid segment only if there is no other.
+  reason: An artifact of upstream, which words this rule differently for that one field.
+  releases: ["1.37"]
+  cases: '^generated ResourceClaim/.*/pool='
+  values: '^causes\.\S+pool: upstream .*segment \d'
+- area: Custom resources
+  difference: A MAC address needs no separators, and the schema of `metadata` may not have `example` or `externalDocs`.
+  reason: Version skew. Later releases do so, and schemas are checked without the release.
+  releases: ["1.34", "1.35"]
+  cases: '^crd (value format|definition metadata (example|externalDocs))'
+  values: '^mac: |^(code|reason|message|object\.|causes\..*properties\[metadata])'
+- area: Custom resources
+  difference: The estimated cost of `matches(text, pattern)` as a function is lower, and that of a rule on `metadata.name` is higher.
+  reason: Version skew. The estimates are those of 1.34, and other ones would change which stored rules fit their budget.
+  releases: ["1.35", "1.36", "1.37"]
+  cases: ^crd rule cost
+  values: 'matches\(self|self\.metadata\.name'
 - area: Authentication, authorization and admission
   difference: The expiry of a token depends on when it was requested.
   reason: The two servers are called at different times.
@@ -87,16 +139,17 @@
   difference: Malformed JSON in a Docker configuration or in the tolerations annotation, a ServiceAccount name with a slash, an apply to an object that has a list item without its key, and a CEL syntax error at the end of an expression get other details.
   reason: A library limit. Upstream passes on the errors of its Go libraries.
   cases: ^generated
-  values: '^\S+: upstream .*(looking for beginning of value|failed to create manager for existing fields|cannot unmarshal array into Go value of type map|may not contain ''/''\]|mismatched input ''<EOF>'').*, Kaptan "'
+  values: '^\S+: upstream .*(looking for beginning of value|failed to create (manager for existing fields|typed live object)|cannot unmarshal array into Go value of type map|may not contain ''/''\]|mismatched input ''<EOF>'').*, Kaptan "'
 - area: API requests
   difference: "`seLinuxChangePolicy: MountOption` is accepted, and the effect `None` of a device toleration is listed as supported, in every release."
   reason: Version skew. Kubernetes 1.34 does not enable them (KEP-1710, KEP-5055).
+  releases: ["1.34", "1.35", "1.36"]
   cases: ^generated
   values: '^causes\.\S+\.(seLinuxChangePolicy|effect): upstream "Unsupported value.*, Kaptan "Unsupported value.*(MountOption|None)'
 - area: API requests
   difference: An update that changes nothing never changes the `resourceVersion`.
   reason: A Go artifact. Upstream compares the encoded bytes, which differ if it adds defaults when it reads the object or drops a field when it writes it.
-  cases: ^generated (Job|PriorityLevelConfiguration|StatefulSet)
+  cases: ^generated (Job|Pod/projections|PriorityLevelConfiguration|StatefulSet)
   values: '^kept\.resourceVersion: upstream \[-1\], Kaptan \[0\]'
 - area: API requests
   difference: A merge patch that repeats the `items` of a downward API volume without their defaults does not take over their ownership.

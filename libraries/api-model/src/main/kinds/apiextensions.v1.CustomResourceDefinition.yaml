@@ -12,7 +12,13 @@ subresources:
   status: {}
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
+- {name: Scope, since: "1.37", path: .spec.scope, description: Cluster or Namespaced}
+- {name: Versions, since: "1.37", computed: crdVersions, description: The served versions}
 - {name: Created At, type: date, computed: createdAt, description: Time of creation}
+- {name: Group, since: "1.37", priority: 1, path: .spec.group, description: The API group}
+- {name: Kind, since: "1.37", priority: 1, path: .spec.names.kind, description: The kind of the custom resources}
+- {name: ShortNames, since: "1.37", priority: 1, computed: crdShortNames, description: The short names}
+- {name: Established, since: "1.37", priority: 1, type: boolean, computed: crdEstablished, description: Whether the custom resources are served}
 types:
   CustomResourceDefinitionSpec:
     lists:

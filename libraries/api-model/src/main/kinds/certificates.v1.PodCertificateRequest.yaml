@@ -15,6 +15,7 @@ columns:
 - {name: NodeName, path: .spec.nodeName, description: The Pod's Node}
 - {name: SignerName, path: .spec.signerName, description: The requested signer}
 - {name: State, computed: podCertificateState, description: "Pending, Issued, Denied or Failed"}
+- {name: UnverifiedUserAnnotations, computed: podCertificateAnnotations, description: The data for the signer}
 selectableFields:
 - {label: spec.signerName}
 - {label: spec.podName}

@@ -19,7 +19,8 @@ columns:
 - {name: Internal-IP, priority: 1, computed: nodeInternalIp, description: Address inside the cluster}
 - {name: External-IP, priority: 1, computed: nodeExternalIp, description: Address outside the cluster}
 - {name: OS-Image, priority: 1, computed: nodeOsImage, description: Operating system}
-- {name: Kernel-Version, priority: 1, computed: nodeKernel, description: Kernel}
+- {name: Kernel-Version, removed: "1.36", priority: 1, computed: nodeKernel, description: Kernel}
+- {name: Kernel-Version, since: "1.36", priority: 1, computed: nodeKernelAndArchitecture, description: Kernel}
 - {name: Container-Runtime, priority: 1, computed: nodeRuntime, description: Container runtime and its version}
 selectableFields:
 - {label: spec.unschedulable, otherwise: "false"}

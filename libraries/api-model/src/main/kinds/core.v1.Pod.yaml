@@ -73,7 +73,7 @@ types:
       ephemeralContainerStatuses: atomic
       hostIPs: {type: atomic, merge: ip}
       initContainerStatuses: atomic
-      nodeAllocatableResourceClaimStatuses: atomic
+      nodeAllocatableResourceClaimStatuses: {map: [resourceClaimName], merge: resourceClaimName}
       podIPs: {map: [ip], merge: ip}
       resourceClaimStatuses: {map: [name], merge: name, retainKeys: true}
   Container:

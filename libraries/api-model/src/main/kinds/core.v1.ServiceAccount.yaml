@@ -12,7 +12,7 @@ subresources:
   token: {group: authentication.k8s.io, version: v1, kind: TokenRequest, verbs: [create]}
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
-- {name: Secrets, computed: serviceAccountSecrets, description: Number of secrets}
+- {name: Secrets, removed: "1.35", computed: serviceAccountSecrets, description: Number of secrets}
 - {name: Age, computed: age, description: Time since creation}
 types:
   ServiceAccount:

@@ -16,6 +16,7 @@ columns:
 selectableFields:
 - {label: spec.nodeName}
 - {label: spec.driver}
+- {label: spec.pool.name, since: "1.37"}
 types:
   ResourceSliceSpec:
     lists:

@@ -27,6 +27,7 @@ types:
       storageCapacity: false
       requiresRepublish: false
       seLinuxMount: false
+      preventPodSchedulingIfMissing: false
       fsGroupPolicy: ReadWriteOnceWithFSType
       volumeLifecycleModes: [Persistent]
     enums: {fsGroupPolicy: [File, None, ReadWriteOnceWithFSType]}

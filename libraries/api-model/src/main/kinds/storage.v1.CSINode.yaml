@@ -7,6 +7,8 @@ singular: csinode
 scope: Cluster
 storage: csinodes
 strategy: CsiNodeStrategy
+subresources:
+  status: {since: "1.37"}
 columns:
 - {name: Name, format: name, path: .metadata.name, description: Name of the object}
 - {name: Drivers, type: integer, computed: nodeDrivers, description: Number of drivers on the node}

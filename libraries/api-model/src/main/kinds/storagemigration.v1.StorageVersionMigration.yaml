@@ -11,6 +11,7 @@ subresources:
 columns:
 - {name: Name, path: .metadata.name, description: Name of the object}
 - {name: Resource, computed: migratedResource, description: The resource that is rewritten}
+- {name: Status, computed: migrationStatus, description: "Running, Succeeded, Failed or Unknown"}
 unpublished:
   StorageVersionMigration:
     description: A request to rewrite all objects of a resource in the current storage version and with the current encryption key.

@@ -102,3 +102,6 @@ unpublished:
     description: Restricts preemption on a Node.
     fields:
       disableResizePreemption: {number: 1, type: string, list: set, description: The parties that have disabled preemption for in-place resizes.}
+  NodeSystemInfo:
+    fields:
+      runningInUserNamespace: {number: 12, type: bool, pointer: true, description: Whether the Node's components run in a user namespace.}

@@ -28,3 +28,17 @@ unpublished:
     fields:
       perPod: {number: 1, type: resource.Quantity, pointer: true, description: The amount for each Pod.}
       perContainer: {number: 2, type: resource.Quantity, pointer: true, description: The amount for each container that uses the device.}
+  DeviceCounterConsumption:
+    fields:
+      compatibilityGroups: {number: 3, type: string, list: atomic, description: Devices that consume from the counter set can be allocated together only if they share a group. Alpha.}
+  ExactDeviceRequest:
+    fields:
+      derivedAttributes: {number: 8, type: DeviceDerivedAttribute, list: atomic, description: Attributes that are computed for the constraints of the claim. Alpha.}
+  DeviceSubRequest:
+    fields:
+      derivedAttributes: {number: 8, type: DeviceDerivedAttribute, list: atomic, description: Attributes that are computed for the constraints of the claim. Alpha.}
+  DeviceDerivedAttribute:
+    description: An attribute that is computed for each device.
+    fields:
+      name: {number: 1, type: string, required: true, description: "The name, with its domain."}
+      expression: {number: 2, type: string, required: true, description: The CEL expression that computes the value.}

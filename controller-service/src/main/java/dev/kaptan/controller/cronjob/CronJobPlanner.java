@@ -4,6 +4,7 @@ import dev.kaptan.client.meta.ApiTimestamps;
 import dev.kaptan.client.meta.OwnerReferences;
 import dev.kaptan.controller.cronjob.CronJobPlan.PlannedEvent;
 import dev.kaptan.helpers.cron.CronSchedule;
+import dev.kaptan.helpers.time.GoTimeZones;
 
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobSpec;
@@ -100,7 +101,7 @@ final class CronJobPlanner {
     /** Returns the zone of {@code timeZone}, or the system default. */
     static ZoneId zone(CronJob cronJob) {
         var zone = cronJob.getSpec().getTimeZone();
-        return zone == null ? ZoneId.systemDefault() : ZoneId.of(zone);
+        return zone == null ? ZoneId.systemDefault() : ZoneId.of(zone, GoTimeZones.ALIASES);
     }
 
     private void addEvent(boolean normal, String reason, String message) {

@@ -2,6 +2,8 @@ package dev.kaptan.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -19,7 +21,7 @@ class KnownDifferencesDocTest {
 
 <!-- Generated from testing/differential/accepted-differences.yaml with -Dkaptan.rewrite=golden. -->
 
-A test suite sends the same requests to Kaptan and to Kubernetes 1.34, runs the same Pods on both, and fails on any difference that is not listed here. Of an error message, it compares the first line without the lists and objects that it shows. [`accepted-differences.yaml`](../../testing/differential/accepted-differences.yaml) has the reason for each; many are changes that upstream made after 1.34.
+A test suite sends the same requests to Kaptan and to Kubernetes 1.34 and 1.37, runs the same Pods on both, and fails on any difference that is not listed here. Of an error message, it compares the first line without the lists and objects that it shows. [`accepted-differences.yaml`](../../testing/differential/accepted-differences.yaml) has the reason for each.
 """;
 
     @Test
@@ -43,8 +45,17 @@ A test suite sends the same requests to Kaptan and to Kubernetes 1.34, runs the 
         var text = new StringBuilder(HEADING + INTRODUCTION);
         areas.forEach((area, entries) -> {
             text.append("\n### " + area + "\n\n");
-            entries.forEach(entry -> text.append("- " + entry.difference() + "\n"));
+            entries.forEach(
+                    entry -> text.append("- " + releases(entry) + entry.difference() + "\n"));
         });
         return text.toString();
+    }
+
+    private static String releases(AcceptedDifferences.Entry entry) {
+        return entry.releases().equals(KubernetesRelease.ALL)
+                ? ""
+                : entry.releases().stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", "", ": "));
     }
 }

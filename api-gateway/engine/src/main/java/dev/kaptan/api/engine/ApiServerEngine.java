@@ -220,7 +220,7 @@ final class ApiServerEngine implements ApiServer {
     private static Kinds builtInKinds(ServedApis apis) {
         KubernetesRelease release = apis.release();
         var rules = new CelValidationRuleCompiler(release);
-        var crds = new CrdStrategy(new CrdValidator(rules));
+        var crds = new CrdStrategy(new CrdValidator(rules), release);
         var requests = new CertificateSigningRequestStrategy(Pkcs10Validator::validate);
         var kinds = new ArrayList<Kind>();
         for (Kind kind : BuiltInKinds.kinds(release, apis.betas()).all()) {

@@ -163,7 +163,7 @@ class KindsTest {
                                                         "{\"spec\":{\"serviceName\":\"x\"}}")
                                                 .typed("application/merge-patch+json"))
                                 .getMessage())
-                .contains("updates to statefulset spec for fields other than 'replicas'");
+                .contains("field is immutable");
     }
 
     @Test

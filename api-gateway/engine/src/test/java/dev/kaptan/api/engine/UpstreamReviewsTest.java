@@ -5,6 +5,7 @@ import static dev.kaptan.api.engine.TestServer.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +24,8 @@ class UpstreamReviewsTest {
 
     @BeforeAll
     static void start() {
-        cluster = new TestServer();
+        // The fixtures have the wording from before 1.37.
+        cluster = new TestServer(KubernetesRelease.V1_36);
     }
 
     @AfterAll

@@ -9,6 +9,7 @@ import dev.kaptan.helpers.GoStrings;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpPrefix;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.helpers.time.GoTimestamps;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -171,7 +172,12 @@ final class ConversionFunctions {
             case Long number -> throw new CelException("timestamp overflow");
             default -> {
                 try {
-                    yield Rfc3339Parser.parse((String) value);
+                    OffsetDateTime time = GoTimestamps.parse((String) value);
+                    int year = time.withOffsetSameInstant(ZoneOffset.UTC).getYear();
+                    if (year < 1 || year > 9999) {
+                        throw new CelException("timestamp overflow");
+                    }
+                    yield time;
                 } catch (IllegalArgumentException malformed) {
                     throw CelException.conversion("string", "google.protobuf.Timestamp");
                 }

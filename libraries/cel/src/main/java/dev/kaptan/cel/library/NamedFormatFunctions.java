@@ -1,8 +1,10 @@
 package dev.kaptan.cel.library;
 
+import dev.kaptan.api.model.custom.value.OpenApiValueFormats;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.cel.value.NamedTypeValue;
 import dev.kaptan.cel.value.OptionalValue;
+import dev.kaptan.helpers.net.GoUrl;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -62,7 +64,9 @@ final class NamedFormatFunctions {
                                 UUID.matcher(text).matches(), "does not match the UUID format"));
         checks.put("byte", text -> errorUnless(base64(text), "invalid base64"));
         checks.put("date", text -> errorUnless(date(text), "invalid date"));
-        checks.put("datetime", text -> errorUnless(dateTime(text), "invalid datetime"));
+        checks.put(
+                "datetime",
+                text -> errorUnless(OpenApiValueFormats.isDateTime(text), "invalid datetime"));
         return checks;
     }
 
@@ -109,7 +113,7 @@ final class NamedFormatFunctions {
 
     private static List<String> uri(String text) {
         try {
-            UrlFunctions.parse(text);
+            GoUrl.parseRequestUri(text);
             return List.of();
         } catch (IllegalArgumentException e) {
             return List.of(String.valueOf(e.getMessage()));
@@ -119,7 +123,7 @@ final class NamedFormatFunctions {
     private static boolean base64(String text) {
         try {
             Base64.getDecoder().decode(text);
-            return text.length() % 4 == 0;
+            return !text.isEmpty() && text.length() % 4 == 0;
         } catch (IllegalArgumentException malformed) {
             return false;
         }
@@ -130,15 +134,6 @@ final class NamedFormatFunctions {
             LocalDate.parse(text);
             return text.length() == 10;
         } catch (DateTimeException malformed) {
-            return false;
-        }
-    }
-
-    private static boolean dateTime(String text) {
-        try {
-            Rfc3339Parser.parse(text);
-            return true;
-        } catch (IllegalArgumentException malformed) {
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package dev.kaptan.cel.library;
 
 import dev.kaptan.cel.value.CelException;
+import dev.kaptan.helpers.time.GoTimeZones;
 
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -15,7 +16,8 @@ import java.util.regex.Pattern;
 /** The CEL accessors for timestamps, with an optional time zone, and for durations. */
 final class TimeFunctions {
 
-    private static final Pattern OFFSET = Pattern.compile("([+-]?)([0-9]{1,2}):([0-9]{2})");
+    private static final Pattern OFFSET =
+            Pattern.compile("([+-]?)0*([0-9]{1,2}):\\+?0*([0-9]{1,2})");
 
     private TimeFunctions() {}
 
@@ -60,13 +62,13 @@ final class TimeFunctions {
         Matcher offset = OFFSET.matcher(name);
         try {
             if (!offset.matches()) {
-                return ZoneId.of(name);
+                return GoTimeZones.load(name);
             }
             int minutes =
                     60 * Integer.parseInt(offset.group(2)) + Integer.parseInt(offset.group(3));
             return ZoneOffset.ofTotalSeconds(
                     60 * (offset.group(1).equals("-") ? -minutes : minutes));
-        } catch (DateTimeException malformed) {
+        } catch (DateTimeException | IllegalArgumentException malformed) {
             throw new CelException("unknown time zone " + name);
         }
     }

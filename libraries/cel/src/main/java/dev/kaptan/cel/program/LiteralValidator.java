@@ -13,9 +13,9 @@ import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
 import dev.kaptan.cel.library.FormatClause;
 import dev.kaptan.cel.library.RegexFunctions;
-import dev.kaptan.cel.library.Rfc3339Parser;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.helpers.time.GoTimestamps;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class LiteralValidator extends CelExprVisitor {
         switch (call.function()) {
             case "matches" -> literal(call, "matches", RegexFunctions::pattern);
             case "duration" -> literal(call, "duration", GoDuration::parse);
-            case "timestamp" -> literal(call, "timestamp", Rfc3339Parser::parse);
+            case "timestamp" -> literal(call, "timestamp", GoTimestamps::parse);
             case "format" -> {
                 format(expr, call);
                 // Do not visit the arguments: unlike other list literals, format's list may mix

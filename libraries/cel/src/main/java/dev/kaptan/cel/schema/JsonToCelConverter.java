@@ -1,11 +1,11 @@
 package dev.kaptan.cel.schema;
 
-import dev.kaptan.cel.library.Rfc3339Parser;
 import dev.kaptan.cel.type.DeclaredType;
 import dev.kaptan.cel.value.BytesValue;
 import dev.kaptan.cel.value.CelException;
 import dev.kaptan.cel.value.CelNull;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.helpers.time.GoTimestamps;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +92,7 @@ public final class JsonToCelConverter {
     }
 
     private static Object timestamp(String text) {
-        return Rfc3339Parser.parse(
+        return GoTimestamps.parse(
                 text.length() == "2020-01-01".length() ? text + "T00:00:00Z" : text);
     }
 }

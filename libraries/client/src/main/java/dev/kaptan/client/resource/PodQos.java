@@ -3,6 +3,7 @@ package dev.kaptan.client.resource;
 import dev.kaptan.helpers.resource.QosClass;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 
@@ -37,10 +38,20 @@ public final class PodQos {
     public static QosClass of(Pod pod) {
         var spec = pod.getSpec();
         return QosClass.of(
-                spec.getResources() == null ? null : new TypedRequirements(spec.getResources()),
+                decidesAlone(spec.getResources(), pod.getStatus())
+                        ? new TypedRequirements(spec.getResources())
+                        : null,
                 Stream.concat(spec.getContainers().stream(), spec.getInitContainers().stream())
                         .<QosClass.Requirements>map(
                                 each -> new TypedRequirements(each.getResources()))
                         .toList());
+    }
+
+    private static boolean decidesAlone(
+            @Nullable ResourceRequirements podLevel, @Nullable PodStatus status) {
+        return podLevel != null
+                && QosClass.decidesAlone(
+                        !podLevel.getRequests().isEmpty() || !podLevel.getLimits().isEmpty(),
+                        status == null ? null : status.getQosClass());
     }
 }

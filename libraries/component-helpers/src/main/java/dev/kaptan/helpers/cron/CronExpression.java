@@ -47,7 +47,11 @@ record CronExpression(
         if (expression.startsWith("@") && !DESCRIPTORS.containsKey(expression)) {
             throw new IllegalArgumentException("unrecognized descriptor: " + expression);
         }
-        var text = DESCRIPTORS.getOrDefault(expression, expression).strip();
+        var text =
+                DESCRIPTORS
+                        .getOrDefault(expression, expression)
+                        .replaceAll("(?U)\\s+", " ")
+                        .strip();
         var fields = text.isEmpty() ? new String[0] : text.split("\\s+", -1);
         if (fields.length != 5) {
             throw new IllegalArgumentException(

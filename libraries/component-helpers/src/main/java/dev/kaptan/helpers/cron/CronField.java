@@ -50,12 +50,13 @@ record CronField(long bits, boolean any) {
     }
 
     private static int number(String text, int first, List<String> names) {
-        int named = names.indexOf(text.toLowerCase(Locale.ROOT));
+        int named = names.indexOf(text.replace('İ', 'i').toLowerCase(Locale.ROOT)); // as Go maps it
         if (named >= 0) {
             return first + named;
         }
         try {
-            int number = Integer.parseInt(text);
+            // The JDK also reads the digits of other scripts.
+            int number = Integer.parseInt(text.replaceAll("\\P{ASCII}", "?"));
             require(number >= 0, "negative number (%d) not allowed: %s", number, text);
             return number;
         } catch (NumberFormatException malformed) {

@@ -1,8 +1,9 @@
 package dev.kaptan.helpers.cron;
 
+import dev.kaptan.helpers.time.GoTimeZones;
+
 import org.jspecify.annotations.Nullable;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 
@@ -39,8 +40,8 @@ public interface CronSchedule {
 
     private static ZoneId zone(String name) {
         try {
-            return ZoneId.of(name);
-        } catch (DateTimeException e) {
+            return GoTimeZones.load(name);
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "provided bad location %s: unknown time zone %s".formatted(name, name), e);
         }

@@ -35,7 +35,18 @@ public enum QosClass {
     }
 
     /**
-     * Computes the QoS class like upstream's {@code ComputePodQOS} in v1.36.
+     * Returns whether a Pod's {@code spec.resources} decide its class. Empty ones did before 1.37,
+     * and the class of a Pod never changes.
+     *
+     * @param hasAmounts whether they have a request or a limit
+     * @param recorded the Pod's {@code status.qosClass}
+     */
+    public static boolean decidesAlone(boolean hasAmounts, @Nullable String recorded) {
+        return hasAmounts || BEST_EFFORT.apiName.equals(recorded);
+    }
+
+    /**
+     * Computes the QoS class like upstream's {@code ComputePodQOS}.
      *
      * @param podLevel the Pod's {@code spec.resources}; unless null, the containers are ignored
      *     (KEP-2837)

@@ -1,5 +1,6 @@
 package dev.kaptan.differential.crd;
 
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Difference;
 import dev.kaptan.differential.Observation;
@@ -11,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Independent cases, with the objects that they need. */
 interface CrdSuite {
@@ -21,20 +23,27 @@ interface CrdSuite {
     /** Returns the first words of the names of its cases. */
     String name();
 
+    default boolean appliesTo(KubernetesRelease release) {
+        return true;
+    }
+
     default void prepare(ApiClient server) {}
 
     List<CrdCase> cases();
 
-    static List<CrdSuite> all() {
-        return List.of(
-                new ValueSuite(),
-                new RatchetingSuite(),
-                new CrdValidationSuite(),
-                new RuleSuite(),
-                new PatchSuite(),
-                new ApplySuite(),
-                new ResponseSuite(),
-                new WireSuite());
+    static List<CrdSuite> all(KubernetesRelease release) {
+        return Stream.of(
+                        new ValueSuite(),
+                        new RatchetingSuite(),
+                        new CrdValidationSuite(),
+                        new RuleSuite(),
+                        new PatchSuite(),
+                        new ApplySuite(),
+                        new ResponseSuite(),
+                        new TextSuite(),
+                        new WireSuite())
+                .filter(suite -> suite.appliesTo(release))
+                .toList();
     }
 
     /** Prepares a server and returns the results of the cases, in their order. */

@@ -55,7 +55,7 @@ class LiveCrdTest {
     @TestFactory
     Stream<DynamicTest> kaptanBehavesAsUpstream() {
         var own =
-                CrdSuite.all().stream()
+                CrdSuite.all(UpstreamControlPlane.release()).stream()
                         .map(suite -> DynamicTest.dynamicTest(suite.name(), () -> compare(suite)));
 
         return Stream.concat(

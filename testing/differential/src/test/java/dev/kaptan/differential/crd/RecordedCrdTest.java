@@ -32,7 +32,7 @@ class RecordedCrdTest {
             throws Exception {
         var differences = new ArrayList<Difference>();
         try (var kaptan = ReplayServer.start(recordings.release(), directory)) {
-            for (var suite : CrdSuite.all()) {
+            for (var suite : CrdSuite.all(recordings.release())) {
                 differences.addAll(replay(recordings, suite, kaptan.client()));
             }
         }

@@ -1,6 +1,7 @@
 package dev.kaptan.differential.crd;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.differential.ApiClient;
 import dev.kaptan.differential.Request;
 import dev.kaptan.differential.generated.Example;
@@ -84,7 +85,10 @@ final class WireSuite implements CrdSuite {
 
     WireSuite() {
         try {
-            stored = Example.all().stream().filter(each -> !each.isCreateOnly()).toList();
+            stored =
+                    Example.servedBy(KubernetesRelease.V1_34).stream()
+                            .filter(each -> !each.isCreateOnly())
+                            .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -36,8 +36,8 @@ public record Example(String name, ObjectNode declaration) {
         return examples;
     }
 
-    /** Returns the examples that the release can store. */
-    static List<Example> servedBy(KubernetesRelease release) throws IOException {
+    /** Returns the examples that are tried in a release. */
+    public static List<Example> servedBy(KubernetesRelease release) throws IOException {
         return all().stream().filter(example -> release.isAtLeast(example.since())).toList();
     }
 

@@ -8,6 +8,7 @@ import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.engine.webhook.WebhookCaller.WebhookEndpoint;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.net.GoUrl;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -54,7 +55,7 @@ public final class WebhookEndpointResolver {
         String query = "?timeout=" + timeout.toSeconds() + "s";
         String url = clientConfig.path("url").asString("");
         if (!url.isEmpty()) {
-            URI uri = WebhookUrls.clean(uri(url + query));
+            URI uri = WebhookUrls.clean(uri(escaped(url) + query));
             return new WebhookEndpoint(
                     uri, String.valueOf(uri.getHost()), authorities, uri.toString());
         }
@@ -77,6 +78,19 @@ public final class WebhookEndpointResolver {
             return new WebhookEndpoint(uri, serverName, authorities, shown);
         } catch (WebhookCallException e) {
             throw new WebhookCallException("Post \"" + shown + "\": " + e.getMessage());
+        }
+    }
+
+    /** Validation accepts what Go does, such as a space in the path or an empty query. */
+    private static String escaped(String text) {
+        try {
+            GoUrl url = GoUrl.parse(text);
+            return url.scheme()
+                    + "://"
+                    + url.host()
+                    + url.escapedPath().replace("[", "%5B").replace("]", "%5D");
+        } catch (IllegalArgumentException e) {
+            throw new WebhookCallException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -33,7 +33,7 @@ import java.util.TreeMap;
  */
 final class UnpublishedTypes {
 
-    private static final Set<String> SCALARS = Set.of("string", "bytes", "int32", "int64");
+    private static final Set<String> SCALARS = Set.of("string", "bool", "bytes", "int32", "int64");
     private static final String WRAPS_STRINGS = "wrapsStrings";
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -171,6 +171,7 @@ final class UnpublishedTypes {
     private static ObjectNode scalar(String type) {
         return switch (type) {
             case "string" -> ModelClassIntrospector.typed("string", "");
+            case "bool" -> ModelClassIntrospector.typed("boolean", "");
             case "bytes" -> ModelClassIntrospector.typed("string", "byte");
             default -> ModelClassIntrospector.typed("integer", type);
         };

@@ -74,13 +74,25 @@ public final class FieldManager {
      * @param object the new object; its {@code managedFields} are modified
      */
     public void update(@Nullable ObjectNode live, ObjectNode object) {
+        update(live, object, null);
+    }
+
+    /**
+     * Like {@link #update}, but such a write keeps the live object's managed fields, as since 1.37.
+     */
+    public void updateOrKeep(@Nullable ObjectNode live, ObjectNode object) {
+        update(live, object, live);
+    }
+
+    private void update(
+            @Nullable ObjectNode live, ObjectNode object, @Nullable ObjectNode fallback) {
         ManagedFields managedFields = managedFields(live, object);
         if (!managedFields.isEmpty() || live == null) {
             ObjectNode before = live == null ? empty(object) : withoutManagedFields(live);
             try {
                 record(managedFields, before, withoutManagedFields(object), writer.manager());
             } catch (IllegalArgumentException | ApiException untrackable) {
-                managedFields = new ManagedFields();
+                managedFields = ManagedFields.of(fallback);
             }
         }
         managedFields.writeTo(object);

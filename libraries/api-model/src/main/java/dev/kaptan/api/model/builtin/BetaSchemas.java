@@ -95,10 +95,10 @@ final class BetaSchemas {
         } else if (is("DeviceRequest")) {
             JsonNode alternatives = message.path("3");
             message.retain("1")
-                    .setAll(numbered(renamed("ExactDeviceRequest"), 0, 1, 2, 3, 4, 5, 0, 6, 7));
+                    .setAll(numbered(renamed("ExactDeviceRequest"), 0, 1, 2, 3, 4, 5, 0, 6, 7, 8));
             message.set("7", alternatives);
         } else if (is("DeviceSubRequest")) {
-            return numbered(message, 1, 2, 3, 4, 5, 0, 6, 7);
+            return numbered(message, 1, 2, 3, 4, 5, 0, 6, 7, 8);
         }
         return message;
     }

@@ -7,6 +7,8 @@ import dev.kaptan.api.model.kind.StorageConversion;
 
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.List;
+
 /** The strategy for a {@link BetaKind}, whose objects are prepared and validated as stable ones. */
 record BetaStrategy(Kind stableKind, StorageConversion storageConversion, String deprecationWarning)
         implements KindStrategy {
@@ -21,5 +23,10 @@ record BetaStrategy(Kind stableKind, StorageConversion storageConversion, String
     @Override
     public boolean allowsUnconditionalUpdate() {
         return stableKind.strategy().allowsUnconditionalUpdate();
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return stableKind.strategy().resetFields(subresource);
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.builtin;
 
+import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.ImmutableFieldsStrategy;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategy;
@@ -54,9 +55,13 @@ final class KindIndexReader {
                 json.has("verbs") ? strings(json.path("verbs")) : ALL_VERBS,
                 json.path("storage").asString(""),
                 json.path("showsDeleted").asBoolean(false),
-                subresources(json),
-                json.path("columns").valueStream().map(KindIndexReader::column).toList(),
-                selectableFields(json, namespaced),
+                subresources(json, release),
+                json.path("columns")
+                        .valueStream()
+                        .filter(each -> isIn(release, each))
+                        .map(KindIndexReader::column)
+                        .toList(),
+                selectableFields(json, namespaced, release),
                 OpenApiDefinitions.reader(release)
                         .read(JsonNodeFactory.instance.objectNode().put("$ref", definition)),
                 definition,
@@ -78,6 +83,14 @@ final class KindIndexReader {
                                 beta.deprecationWarning(stable.kind(), release)));
     }
 
+    /** A column, field or subresource may name its first release, or the first that lacks it. */
+    private static boolean isIn(KubernetesRelease release, JsonNode part) {
+        return (!part.has("since")
+                        || release.isAtLeast(KubernetesRelease.parse(Json.text(part, "since"))))
+                && !(part.has("removed")
+                        && release.isAtLeast(KubernetesRelease.parse(Json.text(part, "removed"))));
+    }
+
     /** Creates the strategy from the declaration's {@code immutable} or {@code strategy} field. */
     private static KindStrategy strategy(JsonNode json, KubernetesRelease release) {
         return json.has("immutable")
@@ -87,10 +100,12 @@ final class KindIndexReader {
                 : KindStrategyFactory.named(json.path("strategy").asString(""), release);
     }
 
-    private static List<Subresource> subresources(JsonNode kind) {
+    private static List<Subresource> subresources(JsonNode kind, KubernetesRelease release) {
         var all = new ArrayList<Subresource>();
         for (Map.Entry<String, JsonNode> entry : kind.path("subresources").properties()) {
-            all.add(subresource(kind, entry.getKey(), entry.getValue()));
+            if (isIn(release, entry.getValue())) {
+                all.add(subresource(kind, entry.getKey(), entry.getValue()));
+            }
         }
         return all;
     }
@@ -133,7 +148,8 @@ final class KindIndexReader {
                 source);
     }
 
-    private static List<SelectableField> selectableFields(JsonNode json, boolean namespaced) {
+    private static List<SelectableField> selectableFields(
+            JsonNode json, boolean namespaced, KubernetesRelease release) {
         var fields = new ArrayList<SelectableField>();
         fields.add(new SelectableField("metadata.name", List.of("metadata.name"), ""));
         if (namespaced) {
@@ -141,6 +157,9 @@ final class KindIndexReader {
                     new SelectableField("metadata.namespace", List.of("metadata.namespace"), ""));
         }
         for (JsonNode field : json.path("selectableFields")) {
+            if (!isIn(release, field)) {
+                continue;
+            }
             String label = field.path("label").asString();
             fields.add(
                     new SelectableField(

@@ -92,7 +92,8 @@ final class KindStrategyFactory {
             case "CronJobStrategy" -> new CronJobStrategy();
             case "CsiDriverStrategy" -> new CsiDriverStrategy();
             case "DaemonSetStrategy" -> new DaemonSetStrategy();
-            case "CrdStrategy" -> new CrdStrategy(new CrdValidator(new RejectingRuleCompiler()));
+            case "CrdStrategy" ->
+                    new CrdStrategy(new CrdValidator(new RejectingRuleCompiler()), release);
             case "ComponentStatusStrategy" -> new ComponentStatusStrategy();
             case "DeploymentStrategy" -> new DeploymentStrategy();
             case "DeviceTaintRuleStrategy" -> new DeviceTaintRuleStrategy();
@@ -124,13 +125,13 @@ final class KindStrategyFactory {
             case "PriorityLevelStrategy" -> new PriorityLevelStrategy();
             case "ReplicaSetStrategy" -> new ReplicaSetStrategy();
             case "ReplicationControllerStrategy" -> new ReplicationControllerStrategy();
-            case "ResourceClaimStrategy" -> new ResourceClaimStrategy();
+            case "ResourceClaimStrategy" -> new ResourceClaimStrategy(release);
             case "ResourceClaimTemplateStrategy" -> new ResourceClaimTemplateStrategy();
             case "ResourceQuotaStrategy" -> new ResourceQuotaStrategy();
             case "RoleBindingStrategy" -> new RoleBindingStrategy(true);
             case "RoleStrategy" -> new RoleStrategy(true);
             case "SecretStrategy" -> new SecretStrategy();
-            case "ServiceCidrStrategy" -> new ServiceCidrStrategy();
+            case "ServiceCidrStrategy" -> new ServiceCidrStrategy(release);
             case "ServiceStrategy" -> new ServiceStrategy(release);
             case "SpecStatusStrategy" -> new SpecStatusStrategy();
             case "StorageClassStrategy" -> new StorageClassStrategy();

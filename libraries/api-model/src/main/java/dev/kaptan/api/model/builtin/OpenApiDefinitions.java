@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.OpenApiKeywords;
 import dev.kaptan.api.model.release.ReleaseApi;
 import dev.kaptan.api.model.schema.Schema;
 import dev.kaptan.api.model.schema.SchemaReader;
@@ -52,6 +53,7 @@ public final class OpenApiDefinitions {
                 property.remove("default");
             }
         }
+        OpenApiKeywords.apply(name, definition);
         return definition;
     }
 

@@ -1,16 +1,15 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.net.GoUrl;
 
 import org.jspecify.annotations.Nullable;
-
-import java.net.URI;
 
 /**
  * Requires the {@code api-approved.kubernetes.io} annotation on CRDs in the Kubernetes project's
  * own API groups.
  */
-final class ApiApprovalValidation {
+public final class ApiApprovalValidation {
 
     private static final String ANNOTATION = "api-approved.kubernetes.io";
     private static final String SEE = ", see https://github.com/kubernetes/enhancements/pull/1111";
@@ -63,12 +62,9 @@ final class ApiApprovalValidation {
                 : ApprovalState.INVALID;
     }
 
-    private static boolean isUrl(String text) {
-        try {
-            URI uri = URI.create(text);
-            return uri.getScheme() != null && uri.getHost() != null;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+    /** Returns whether an annotation links to an approval. */
+    public static boolean isUrl(String text) {
+        GoUrl url = GoUrl.parseRequestUriOrNull(text);
+        return url != null && !url.host().isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.custom;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.rule.ValidationRuleCompiler;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.YieldingFieldManager;
@@ -83,14 +84,12 @@ public final class CrdValidator {
         CrdNamesValidation.validate(crd.get("status", "acceptedNames"));
     }
 
-    /**
-     * Returns a warning for each unrecognized schema {@code format} that the old CRD did not have.
-     */
-    public List<String> warnings(ObjectNode crd, @Nullable ObjectNode old) {
-        List<String> known = old == null ? List.of() : UnknownSchemaFormats.of(old);
-        return UnknownSchemaFormats.of(crd).stream()
-                .filter(format -> !known.contains(format))
-                .map(format -> "unrecognized format \"" + format + "\"")
+    /** Returns the warnings about the schemas that the old CRD did not have. */
+    public List<String> warnings(
+            ObjectNode crd, @Nullable ObjectNode old, KubernetesRelease release) {
+        List<String> known = old == null ? List.of() : CrdSchemaWarnings.of(old, release);
+        return CrdSchemaWarnings.of(crd, release).stream()
+                .filter(warning -> !known.contains(warning))
                 .toList();
     }
 

@@ -27,7 +27,7 @@ final class StructuralSchemaValidation {
 
     /** {@code dependencies} has an error of its own. */
     private static final List<String> ALLOWED_IN_METADATA =
-            List.of("type", "properties", "default", "example", "externalDocs", "dependencies");
+            List.of("type", "properties", "default", "dependencies");
 
     private enum SchemaLevel {
         ROOT("must not be empty at the root"),

@@ -39,9 +39,13 @@ public final class ObjectValidation {
                     "CustomResourceDefinition",
                     "DaemonSet",
                     "Deployment",
+                    "DeviceTaintRule",
                     "Event",
                     "HorizontalPodAutoscaler",
+                    "Job",
                     "Lease",
+                    "NetworkPolicy",
+                    "PodCertificateRequest",
                     "PodDisruptionBudget",
                     "PodTemplate",
                     "PriorityClass",
@@ -124,8 +128,8 @@ public final class ObjectValidation {
     }
 
     /**
-     * Validates a status update. Reports the CEL rules that unchanged values violate to {@code
-     * warn}.
+     * Validates a status update, without the errors that the stored status also has. Reports the
+     * CEL rules that unchanged values violate to {@code warn}.
      */
     public static List<Cause> validateStatusUpdate(
             Kind kind, ObjectNode json, ObjectNode old, Consumer<List<String>> warn) {
@@ -138,9 +142,15 @@ public final class ObjectValidation {
         if (rules != null) {
             report(rules.checkStatus(json, old), object, warn);
         }
-        Field own = object.detached();
-        kind.strategy().validateStatusUpdate(own, Field.of(old));
-        object.addAll(own.causes());
+        List<Cause> own = statusErrors(kind, json, old);
+        object.addAll(
+                own.isEmpty() || rules != null ? own : without(own, statusErrors(kind, old, old)));
+        return object.causes();
+    }
+
+    private static List<Cause> statusErrors(Kind kind, ObjectNode json, ObjectNode old) {
+        Field object = Field.of(json);
+        kind.strategy().validateStatusUpdate(object, Field.of(old));
         return object.causes();
     }
 
@@ -205,7 +215,7 @@ public final class ObjectValidation {
         String supported =
                 other.message().substring(other.message().lastIndexOf("supported values: "));
         return own.message().equals(other.message())
-                || own.field().equals(other.field()) && own.message().endsWith(supported);
+                || own.field().equals(other.field()) && own.message().contains(supported);
     }
 
     /** Validates an update through a subresource that has its own strategy. */

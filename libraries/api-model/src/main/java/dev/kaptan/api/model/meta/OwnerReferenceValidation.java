@@ -12,7 +12,7 @@ final class OwnerReferenceValidation {
     static void validate(Field owners) {
         String controller = "";
         for (Field owner : owners.items()) {
-            validateReference(owner.reportedAt(owners));
+            validateReference(owner);
             if (owner.get("controller").flag()) {
                 String name = owner.get("kind").text() + "/" + owner.get("name").text();
                 if (!controller.isEmpty()) {
@@ -27,11 +27,11 @@ final class OwnerReferenceValidation {
 
     private static void validateReference(Field owner) {
         Field version = owner.get("apiVersion");
-        if (!version.text().matches("([^/]*/)?[^/]+")) {
-            version.invalid(version.text(), "version must not be empty");
-        }
-        for (String name : List.of("kind", "name", "uid")) {
-            owner.get(name).or("").invalidIf(owner.get(name).isEmpty(), "must not be empty");
+        version.invalidIf(
+                !version.isEmpty() && !version.text().matches("([^/]*/)?[^/]+"),
+                "must be <group>/<version> or <version>");
+        for (String name : List.of("apiVersion", "kind", "name", "uid")) {
+            owner.get(name).require("must not be empty");
         }
         if (owner.get("kind").is("Event") && version.is("v1")) {
             owner.invalid("v1, Kind=Event", "/v1, Kind=Event is disallowed from being an owner");

@@ -28,8 +28,13 @@ public final class PodQos {
 
     public static QosClass of(ObjectNode pod) {
         JsonNode podLevel = Json.at(pod, "spec", "resources");
+        boolean isUsed = !podLevel.path("requests").isEmpty() || !podLevel.path("limits").isEmpty();
         return QosClass.of(
-                podLevel.isObject() ? new JsonRequirements(podLevel) : null,
+                podLevel.isObject()
+                                && QosClass.decidesAlone(
+                                        isUsed, Json.text(pod, "status", "qosClass"))
+                        ? new JsonRequirements(podLevel)
+                        : null,
                 Stream.of("containers", "initContainers")
                         .flatMap(list -> Json.objectsAt(pod, "spec", list).stream())
                         .<QosClass.Requirements>map(

@@ -27,9 +27,11 @@ public final class DisabledFields {
 
     private final KubernetesRelease release;
     private final ReleaseApi api;
+    private final ObjectNode root;
     private final List<Use> uses = new ArrayList<>();
 
-    private DisabledFields(KubernetesRelease release) {
+    private DisabledFields(KubernetesRelease release, ObjectNode root) {
+        this.root = root;
         this.release = release;
         this.api = ReleaseApi.of(release);
     }
@@ -51,7 +53,7 @@ public final class DisabledFields {
     }
 
     private static List<Use> find(KubernetesRelease release, Schema schema, ObjectNode object) {
-        var search = new DisabledFields(release);
+        var search = new DisabledFields(release, object);
         search.visit(object, schema);
         return search.uses;
     }
@@ -65,7 +67,7 @@ public final class DisabledFields {
         }
         if (value instanceof ObjectNode object) {
             for (var field : object.properties()) {
-                if (field.getValue().isContainer()) {
+                if (field.getValue().isContainer() && !isStatusOfTemplate(object, field.getKey())) {
                     Schema property = schema.property(field.getKey());
                     visit(
                             field.getValue(),
@@ -77,6 +79,12 @@ public final class DisabledFields {
         } else {
             value.forEach(element -> visit(element, schema.items()));
         }
+    }
+
+    /** Upstream drops nothing from the status of a StatefulSet's claim template. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isStatusOfTemplate(ObjectNode owner, String field) {
+        return field.equals("status") && owner != root && owner.has("spec");
     }
 
     private void findDeclared(ObjectNode object, String definition) {

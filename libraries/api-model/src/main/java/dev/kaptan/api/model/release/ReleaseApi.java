@@ -29,6 +29,7 @@ public final class ReleaseApi {
 
     private final Set<String> absentKinds = new HashSet<>();
     private final Map<String, Set<String>> absentFields = new HashMap<>();
+    private final Map<String, Set<String>> omittedFields = new HashMap<>();
     private final Map<String, Map<String, FeatureGate>> disabledFields = new HashMap<>();
 
     private ReleaseApi(KubernetesRelease release, JsonNode declarations) {
@@ -36,6 +37,12 @@ public final class ReleaseApi {
             JsonNode changes = entry.getValue();
             if (release.isAtLeast(KubernetesRelease.parse(entry.getKey()))) {
                 forEachField(changes.path("removed"), this::addAbsent);
+                forEachField(
+                        changes.path("omitempty"),
+                        (type, field) ->
+                                omittedFields
+                                        .computeIfAbsent(type, absent -> new HashSet<>())
+                                        .add(field));
             } else {
                 forEachField(changes.path("added"), this::addAbsent);
                 changes.path("kinds").forEach(kind -> absentKinds.add(definition(kind.asString())));
@@ -72,6 +79,10 @@ public final class ReleaseApi {
             properties.remove(absent);
             if (definition.get(Schema.ZERO_VALUES) instanceof ObjectNode zeroValues) {
                 zeroValues.remove(absent);
+                for (String field : omittedFields.getOrDefault(name, Set.of())) {
+                    zeroValues.remove(field);
+                    definition.withArrayProperty(Schema.OMITTED_WHEN_EMPTY).add(field);
+                }
             }
             if (definition.get("required") instanceof ArrayNode required) {
                 required.removeIf(field -> absent.contains(field.asString()));
@@ -109,7 +120,11 @@ public final class ReleaseApi {
     }
 
     static JsonNode declarations() {
-        try (InputStream in = ReleaseApi.class.getResourceAsStream("releases.yaml")) {
+        return resource("releases.yaml");
+    }
+
+    static JsonNode resource(String name) {
+        try (InputStream in = ReleaseApi.class.getResourceAsStream(name)) {
             return Yaml.parse(Objects.requireNonNull(in).readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

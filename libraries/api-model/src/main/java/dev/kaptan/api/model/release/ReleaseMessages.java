@@ -2,82 +2,134 @@ package dev.kaptan.api.model.release;
 
 import dev.kaptan.api.model.status.Status.Cause;
 
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewords validation errors for an earlier release. Validation itself has the messages of the
- * newest one.
+ * Gives errors and warnings the form that they have in a release, as {@code messages.yaml}
+ * declares. Validation itself then needs no release.
  */
 public final class ReleaseMessages {
-
     /**
-     * A message that changed.
+     * One entry of that file.
      *
-     * @param earlier the replacement for {@code current} in releases before {@code since}
+     * @param replacement null to omit the error or warning
      */
-    private record Rewording(KubernetesRelease since, Pattern current, String earlier) {
+    private record Change(
+            Predicate<KubernetesRelease> releases,
+            Pattern kinds,
+            Pattern match,
+            @Nullable String replacement) {
+        static Change of(Predicate<KubernetesRelease> releases, JsonNode entry) {
+            return new Change(
+                    releases,
+                    Pattern.compile(entry.path("kinds").asString(".*")),
+                    Pattern.compile(
+                            entry.required(entry.has("omit") ? "omit" : "replace").asString()),
+                    entry.has("omit") ? null : entry.required("with").asString());
+        }
 
-        Rewording(KubernetesRelease since, String current, String earlier) {
-            this(since, Pattern.compile(current), earlier);
+        @Nullable String apply(String text) {
+            Matcher found = match.matcher(text);
+            if (replacement == null) {
+                return found.find() ? null : text;
+            }
+            return found.replaceFirst(replacement);
         }
     }
 
-    private static final List<Rewording> REWORDINGS =
-            List.of(
-                    new Rewording(KubernetesRelease.V1_35, "^Create (?=(Pod|Claim) )", "create "),
-                    new Rewording(KubernetesRelease.V1_35, "^Update (?=Pod )", "update "),
-                    new Rewording(KubernetesRelease.V1_35, "^Delete (?=Pod )", "delete "),
-                    new Rewording(
-                            KubernetesRelease.V1_37,
-                            "more than one HPA \\(e\\.g\\. (.*)\\)$",
-                            "multiple HPAs: $1"),
-                    new Rewording(
-                            KubernetesRelease.V1_37,
-                            " on device \\S+(: CEL runtime error: .*?)(\\. consider using CEL"
-                                    + " .*)?$",
-                            "$1"),
-                    new Rewording(
-                            KubernetesRelease.V1_35,
-                            "a valid label key( must consist of alphanumeric)",
-                            "a qualified name$1"),
-                    new Rewording(
-                            KubernetesRelease.V1_35,
-                            "( must be no more than (?:63|253)) bytes$",
-                            "$1 characters"),
-                    new Rewording(
-                            KubernetesRelease.V1_35,
-                            "`configMapKeyRef`, `secretKeyRef` or `fileKeyRef`$",
-                            "`configMapKeyRef` or `secretKeyRef`"),
-                    new Rewording(
-                            KubernetesRelease.V1_36,
-                            "\"float64\"(: \\S+ in body must be of type) int(?:32|64):"
-                                    + " \"float64\"$",
-                            "\"number\"$1 integer: \"number\""));
+    /** Is read for the first error or warning. */
+    private static final class Declared {
+        static final List<Change> CHANGES =
+                ReleaseApi.resource("messages.yaml")
+                        .propertyStream()
+                        .flatMap(section ->
+                                section.getValue()
+                                        .valueStream()
+                                        .map(entry -> Change.of(releases(section.getKey()), entry)))
+                        .toList();
 
-    /** Since 1.36, a number in a custom resource must fit its format. */
-    private static final Pattern OUT_OF_RANGE =
-            Pattern.compile("Invalid value: \"\": Checked value must be of type ");
+        private static Predicate<KubernetesRelease> releases(String heading) {
+            String[] words = heading.split(" ", 2);
+            var first = KubernetesRelease.parse(words[1]);
+            return release -> release.isAtLeast(first) == words[0].equals("since");
+        }
+    }
+
+    private static final String SEPARATOR = " => ";
+
+    private static final Map<String, String> REASONS =
+            Map.of(
+                    "Duplicate value", "FieldValueDuplicate",
+                    "Forbidden", "FieldValueForbidden",
+                    "Invalid value", "FieldValueInvalid",
+                    "Required value", "FieldValueRequired",
+                    "Too long", "FieldValueTooLong",
+                    "Unsupported value", "FieldValueNotSupported");
 
     private ReleaseMessages() {}
 
-    /** Returns the causes that the release reports, with its messages. */
-    public static List<Cause> of(KubernetesRelease release, List<Cause> causes) {
+    /** Returns the message of an Event or a condition as the release words it. */
+    public static String of(KubernetesRelease release, String message) {
+        return Objects.requireNonNullElse(text(release, "", message), message);
+    }
+
+    /** Returns the causes that the release reports for an object of a kind. */
+    public static List<Cause> causes(KubernetesRelease release, String kind, List<Cause> causes) {
         return causes.stream()
-                .filter(cause ->
-                        release.isAtLeast(KubernetesRelease.V1_36)
-                                || !OUT_OF_RANGE.matcher(cause.message()).lookingAt())
-                .map(cause ->
-                        new Cause(cause.reason(), of(release, cause.message()), cause.field()))
+                .map(cause -> cause(release, kind, cause))
+                .filter(Objects::nonNull)
                 .toList();
     }
 
-    /** Returns an error or a warning as the release words it. */
-    public static String of(KubernetesRelease release, String message) {
-        String text = message;
-        for (Rewording rewording : REWORDINGS) {
-            if (!release.isAtLeast(rewording.since())) {
-                text = rewording.current().matcher(text).replaceFirst(rewording.earlier());
+    /** Returns the warnings that the release gives for an object of a kind. */
+    public static List<String> warnings(
+            KubernetesRelease release, String kind, List<String> warnings) {
+        return warnings.stream()
+                .map(warning -> text(release, kind, warning))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private static @Nullable Cause cause(KubernetesRelease release, String kind, Cause cause) {
+        String current = cause.field() + SEPARATOR + cause.message();
+        String changed = text(release, kind, current);
+        if (changed == null) {
+            return null;
+        }
+        if (changed.equals(current)) {
+            return cause;
+        }
+        String[] parts = changed.split(SEPARATOR, 2);
+        String type = type(parts[1]);
+        return new Cause(
+                type.equals(type(cause.message()))
+                        ? cause.reason()
+                        : REASONS.getOrDefault(type, cause.reason()),
+                parts[1],
+                parts[0]);
+    }
+
+    private static String type(String message) {
+        return message.split(":", 2)[0];
+    }
+
+    private static @Nullable String text(KubernetesRelease release, String kind, String current) {
+
+        String text = current;
+        for (Change change : Declared.CHANGES) {
+            if (text != null
+                    && change.releases().test(release)
+                    && change.kinds().matcher(kind).matches()) {
+                text = change.apply(text);
             }
         }
         return text;

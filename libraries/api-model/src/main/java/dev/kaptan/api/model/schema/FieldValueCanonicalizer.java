@@ -2,6 +2,7 @@ package dev.kaptan.api.model.schema;
 
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.helpers.time.GoTimestamps;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class FieldValueCanonicalizer {
             Schema child = property != null ? property : schema.additionalProperties();
             if (property == null && isResourceList(schema)) {
                 entry.setValue(resourceAmount(entry.getValue()));
-            } else if (child != null && schema.definition().equals(OVERHEAD)) {
+            } else if (child != null && isResourceList(child) && !isRounded(schema.definition())) {
                 entry.getValue()
                         .properties()
                         .forEach(each -> each.setValue(quantity(each.getValue())));
@@ -59,6 +59,13 @@ public final class FieldValueCanonicalizer {
                 entry.setValue(value(entry.getValue(), child));
             }
         }
+    }
+
+    /**
+     * The capacities of devices are no ResourceLists, and upstream forgets to round the overhead.
+     */
+    private static boolean isRounded(String owner) {
+        return !owner.equals(OVERHEAD) && !owner.startsWith("io.k8s.api.resource.");
     }
 
     private static boolean isResourceList(Schema schema) {
@@ -108,7 +115,7 @@ public final class FieldValueCanonicalizer {
         if (type.equals("Time") && CanonicalTimestamps.matches(text)) {
             return value;
         }
-        if (type.endsWith("Time") && OffsetDateTime.parse(text).toInstant().equals(ZERO_TIME)) {
+        if (type.endsWith("Time") && GoTimestamps.parse(text).toInstant().equals(ZERO_TIME)) {
             return JsonNodeFactory.instance.nullNode();
         }
         String canonical =
@@ -135,6 +142,6 @@ public final class FieldValueCanonicalizer {
     }
 
     private static String time(String text, DateTimeFormatter format) {
-        return OffsetDateTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC).format(format);
+        return GoTimestamps.parse(text).withOffsetSameInstant(ZoneOffset.UTC).format(format);
     }
 }

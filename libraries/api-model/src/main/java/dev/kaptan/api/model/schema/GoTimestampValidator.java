@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.schema;
 
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import dev.kaptan.helpers.time.GoTimestamps;
+
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
@@ -13,10 +13,10 @@ final class GoTimestampValidator {
 
     /** Go requires the seconds and four digits of a year, which Java does not. */
     private static final Pattern START =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d");
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d?:\\d\\d:\\d\\d");
 
-    private static final Pattern MICRO_FRACTION = Pattern.compile("\\.\\d{6}");
-    private static final Pattern FRACTION = Pattern.compile("(\\.\\d+)?");
+    private static final Pattern MICRO_FRACTION = Pattern.compile("[.,]\\d{6}");
+    private static final Pattern FRACTION = Pattern.compile("([.,]\\d+)?");
     private static final Pattern ZONE = Pattern.compile("(Z|[+-]\\d\\d:\\d\\d)$");
     private static final String EXAMPLE = "0000-00-00T00:00:00";
 
@@ -44,10 +44,9 @@ final class GoTimestampValidator {
             throw mismatch(text, layout, at, "Z07:00");
         }
         try {
-            OffsetDateTime.parse(text);
-        } catch (DateTimeParseException e) {
-            int wrong = Math.min(e.getErrorIndex(), text.length());
-            throw mismatch(text, layout, wrong, expected(wrong));
+            GoTimestamps.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw mismatch(text, layout, 0, expected(0));
         }
     }
 

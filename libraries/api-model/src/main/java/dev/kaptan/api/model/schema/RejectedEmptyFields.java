@@ -29,6 +29,8 @@ final class RejectedEmptyFields {
             case "io.k8s.api.core.v1.PersistentVolumeClaimTemplate",
                     "io.k8s.api.resource.v1.ResourceClaimTemplateSpec" ->
                     find(object.path("metadata"), "finalizers", "managedFields", "ownerReferences");
+            case "io.k8s.api.resource.v1.ResourceSliceSpec" ->
+                    object.hasNonNull("devices") ? find(object, "sharedCounters") : List.of();
             case CRD + "JSONSchemaProps" -> find(object, "dependencies");
             case CRD + "CustomResourceValidation" ->
                     find(

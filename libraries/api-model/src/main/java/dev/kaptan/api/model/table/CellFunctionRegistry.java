@@ -33,6 +33,7 @@ final class CellFunctionRegistry {
             Stream.of(
                             GENERAL,
                             ApiServiceCells.ALL,
+                            CrdCells.ALL,
                             PodCells.ALL,
                             WorkloadCells.ALL,
                             JobCells.ALL,

@@ -27,10 +27,18 @@ final class NodeCells {
                     CellFunction.text(node -> info(node, "osImage")),
                     "nodeKernel",
                     CellFunction.text(node -> info(node, "kernelVersion")),
+                    "nodeKernelAndArchitecture",
+                    CellFunction.text(NodeCells::kernelAndArchitecture),
                     "nodeRuntime",
                     CellFunction.text(node -> info(node, "containerRuntimeVersion")));
 
     private NodeCells() {}
+
+    private static String kernelAndArchitecture(ObjectNode node) {
+        String architecture = Json.text(node, "status", "nodeInfo", "architecture");
+        return info(node, "kernelVersion")
+                + (architecture.isEmpty() ? "" : " (" + architecture + ")");
+    }
 
     private static String status(ObjectNode node) {
         String ready =

@@ -21,6 +21,7 @@ final class PodStatusSummary {
     private final ObjectNode pod;
     private final Set<String> sidecars = new HashSet<>();
     private String reason;
+    private String failure = "";
     private int total;
     private int ready;
     private boolean initializing;
@@ -139,8 +140,15 @@ final class PodStatusSummary {
             count(status);
             state(status);
         }
-        if (reason.equals("Completed") && running) {
-            reason = PodCells.conditionIsTrue(pod, "Ready") ? "Running" : "NotReady";
+        if (!reason.equals("Completed")) {
+            return;
+        }
+        if (running && PodCells.conditionIsTrue(pod, "Ready")) {
+            reason = "Running";
+        } else if (!failure.isEmpty()) {
+            reason = failure;
+        } else if (running) {
+            reason = "NotReady";
         }
     }
 
@@ -163,6 +171,7 @@ final class PodStatusSummary {
             reason = waiting;
         } else if (terminated.isObject()) {
             reason = exitReason(terminated);
+            failure = terminated.path("exitCode").asInt(0) == 0 ? failure : reason;
         } else if (status.path("ready").asBoolean(false)
                 && Json.at(status, "state", "running").isObject()) {
             running = true;

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -51,6 +52,12 @@ final class PolicyAndMiscCells {
                             "migratedResource",
                             CellFunction.text(PolicyAndMiscCells::migratedResource)),
                     Map.entry(
+                            "migrationStatus",
+                            CellFunction.text(PolicyAndMiscCells::migrationStatus)),
+                    Map.entry(
+                            "podCertificateAnnotations",
+                            CellFunction.text(PolicyAndMiscCells::userAnnotations)),
+                    Map.entry(
                             "taintAge",
                             (rule, now) ->
                                     JsonNodeFactory.instance.stringNode(
@@ -68,6 +75,25 @@ final class PolicyAndMiscCells {
         String group = Json.text(migration, "spec", "resource", "group");
         return Json.text(migration, "spec", "resource", "resource")
                 + (group.isEmpty() ? "" : "." + group);
+    }
+
+    private static String migrationStatus(ObjectNode migration) {
+        return Json.objectsAt(migration, "status", "conditions").reversed().stream()
+                .filter(condition -> Json.text(condition, "status").equals("True"))
+                .map(condition -> Json.text(condition, "type"))
+                .filter(Set.of("Running", "Succeeded", "Failed")::contains)
+                .findFirst()
+                .orElse("Unknown");
+    }
+
+    private static String userAnnotations(ObjectNode request) {
+        return CellFunction.orElse(
+                request.at("/spec/unverifiedUserAnnotations")
+                        .propertyStream()
+                        .map(each -> each.getKey() + "=" + each.getValue().asString())
+                        .sorted()
+                        .collect(Collectors.joining(",")),
+                CellFunction.NONE);
     }
 
     private static CellFunction size(String field) {

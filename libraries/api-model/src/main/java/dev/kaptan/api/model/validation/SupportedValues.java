@@ -14,10 +14,12 @@ final class SupportedValues {
      */
     private static final Map<String, List<String>> UNSORTED =
             Map.ofEntries(
+                    entry("conditions..type", "Issued Denied Failed"),
                     entry("completionMode", "NonIndexed Indexed"),
                     entry("dnsPolicy", "ClusterFirstWithHostNet ClusterFirst Default None"),
                     entry("effect", "NoSchedule PreferNoSchedule NoExecute"),
                     entry("gress.ports.protocol", "TCP UDP SCTP"),
+                    entry("keyType", "RSA3072 RSA4096 ECDSAP256 ECDSAP384 ECDSAP521 ED25519"),
                     entry("parameterNotFoundAction", "Deny Allow"),
                     entry("policyTypes", "Ingress Egress"),
                     entry("preemptionPolicy", "PreemptLowerPriority Never"),

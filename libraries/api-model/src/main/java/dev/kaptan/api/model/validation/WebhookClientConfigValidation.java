@@ -1,8 +1,7 @@
 package dev.kaptan.api.model.validation;
 
 import dev.kaptan.api.model.names.NameValidation;
-
-import java.net.URI;
+import dev.kaptan.helpers.net.GoUrl;
 
 /** Validates a webhook's {@code clientConfig}: a URL or a Service reference. */
 public final class WebhookClientConfigValidation {
@@ -23,30 +22,27 @@ public final class WebhookClientConfigValidation {
     }
 
     private static void validateUrl(Field url) {
-        URI uri;
+        GoUrl parts;
         try {
-            // Go reads any text without a scheme as a path.
-            String text = url.text().contains(":") ? url.text() : url.text().replace(" ", "%20");
-            uri = URI.create(text.endsWith("://") ? text + "/" : text);
+            parts = GoUrl.parse(url.text());
         } catch (IllegalArgumentException e) {
             url.required("url must be a valid URL: " + e.getMessage() + FORMAT_HINT);
             return;
         }
-        if (!"https".equals(uri.getScheme())) {
-            String scheme = uri.getScheme() == null ? "" : uri.getScheme();
-            url.invalid(scheme, "'https' is the only allowed URL scheme" + FORMAT_HINT);
+        if (!parts.scheme().equals("https")) {
+            url.invalid(parts.scheme(), "'https' is the only allowed URL scheme" + FORMAT_HINT);
         }
-        if (uri.getAuthority() == null) {
+        if (parts.host().isEmpty()) {
             url.invalid("", "host must be specified" + FORMAT_HINT);
         }
-        if (uri.getUserInfo() != null) {
-            url.invalid(uri.getUserInfo(), "user information is not permitted in the URL");
+        if (parts.userInfo() != null) {
+            url.invalid(parts.userInfo(), "user information is not permitted in the URL");
         }
-        if (uri.getFragment() != null && !uri.getFragment().isEmpty()) {
-            url.invalid(uri.getFragment(), "fragments are not permitted in the URL");
+        if (!parts.fragment().isEmpty()) {
+            url.invalid(parts.fragment(), "fragments are not permitted in the URL");
         }
-        if (uri.getQuery() != null && !uri.getQuery().isEmpty()) {
-            url.invalid(uri.getQuery(), "query parameters are not permitted in the URL");
+        if (!parts.rawQuery().isEmpty()) {
+            url.invalid(parts.rawQuery(), "query parameters are not permitted in the URL");
         }
     }
 

@@ -2,7 +2,8 @@
 # part of every release. Types are named by their Go package, such as core.v1.PodSpec.
 
 # The kinds and fields that a release added, and the fields that it removed. In other releases,
-# such a kind is not served and such a field is unknown.
+# such a kind is not served and such a field is unknown. omitempty lists the fields that earlier
+# releases write even when they are empty.
 releases:
   "1.35":
     added:
@@ -13,6 +14,8 @@ releases:
       core.v1.PodSpec: [workloadRef]
       core.v1.PodStatus: [allocatedResources, resources]
       storage.v1.CSIDriverSpec: [serviceAccountTokenInSecrets]
+    omitempty:
+      resource.v1.ResourceSliceSpec: [devices]
   "1.36":
     kinds:
     - admissionregistration.v1.MutatingAdmissionPolicy
@@ -48,6 +51,7 @@ releases:
       core.v1.KeyToPath: [user]
       core.v1.NodeAllocatableResourceClaimStatus: [mapping, overhead]
       core.v1.NodeSpec: [podPreemptionPolicy]
+      core.v1.NodeSystemInfo: [runningInUserNamespace]
       core.v1.PersistentVolumeClaimStatus: [healthStatus]
       core.v1.PodCertificateProjection: [user]
       core.v1.PodSpec: [evictionResponders]
@@ -57,7 +61,10 @@ releases:
       core.v1.ServiceAccountTokenProjection: [user]
       core.v1.VolumeMount: [bindMountOptions]
       resource.v1.Device: [nodeAllocatableResources]
+      resource.v1.DeviceCounterConsumption: [compatibilityGroups]
       resource.v1.DeviceRequestAllocationResult: [skipNodeOperations]
+      resource.v1.DeviceSubRequest: [derivedAttributes]
+      resource.v1.ExactDeviceRequest: [derivedAttributes]
       resource.v1.ResourceSliceSpec: [partitionTypeAttribute, skipNodeOperations]
       storage.v1.CSINode: [status]
     removed:
@@ -67,8 +74,6 @@ releases:
 # The fields of each FeatureGate. A release that does not enable the gate knows these fields, but
 # drops them from the objects that it stores.
 gates:
-  API_SERVER_WEBHOOK_AUTHENTICATION_TOKEN:
-    authentication.v1.TokenRequestSpec: [attestations]
   ATOMIC_WRITE_VOLUME_USER_FIELDS:
     core.v1.ClusterTrustBundleProjection: [user]
     core.v1.ConfigMapVolumeSource: [defaultUser]
@@ -91,6 +96,8 @@ gates:
   CRD_OBSERVED_GENERATION_TRACKING:
     apiextensions.v1.CustomResourceDefinitionCondition: [observedGeneration]
     apiextensions.v1.CustomResourceDefinitionStatus: [observedGeneration]
+  CSI_SERVICE_ACCOUNT_TOKEN_SECRETS:
+    storage.v1.CSIDriverSpec: [serviceAccountTokenInSecrets]
   CSI_VOLUME_HEALTH:
     core.v1.PersistentVolumeClaimStatus: [healthStatus]
     core.v1.PodStatus: [volumeHealth]
@@ -105,10 +112,15 @@ gates:
     resource.v1.DeviceRequestAllocationResult: [consumedCapacity, shareID]
     resource.v1.DeviceSubRequest: [capacity]
     resource.v1.ExactDeviceRequest: [capacity]
+  DRA_DERIVED_ATTRIBUTES:
+    resource.v1.DeviceSubRequest: [derivedAttributes]
+    resource.v1.ExactDeviceRequest: [derivedAttributes]
   DRA_DEVICE_BINDING_CONDITIONS:
     resource.v1.AllocationResult: [allocationTimestamp]
     resource.v1.Device: [bindingConditions, bindingFailureConditions, bindsToNode]
     resource.v1.DeviceRequestAllocationResult: [bindingConditions, bindingFailureConditions]
+  DRA_DEVICE_COMPATIBILITY_GROUPS:
+    resource.v1.DeviceCounterConsumption: [compatibilityGroups]
   DRA_DEVICE_TAINTS:
     resource.v1.Device: [taints]
   DRA_EXTENDED_RESOURCE:
@@ -149,6 +161,8 @@ gates:
     core.v1.PodStatus: [allocatedResources, resources]
   IN_PLACE_POD_VERTICAL_SCALING_SCHEDULER_PREEMPTION:
     core.v1.NodeSpec: [podPreemptionPolicy]
+  KUBELET_IN_USER_NAMESPACE:
+    core.v1.NodeSystemInfo: [runningInUserNamespace]
   MAX_UNAVAILABLE_STATEFUL_SET:
     apps.v1.RollingUpdateStatefulSetStrategy: [maxUnavailable]
   MUTABLE_CSI_NODE_ALLOCATABLE_COUNT:

@@ -23,9 +23,9 @@ class BetaKindTest {
                     """
                     Device           | 1=name 2=basic
                     DeviceRequest    | 1=name 2=deviceClassName 3=selectors 4=allocationMode 5=count \
-                    6=adminAccess 7=firstAvailable 8=tolerations 9=capacity
+                    6=adminAccess 7=firstAvailable 8=tolerations 9=capacity 10=derivedAttributes
                     DeviceSubRequest | 1=name 2=deviceClassName 3=selectors 4=allocationMode 5=count \
-                    7=tolerations 8=capacity
+                    7=tolerations 8=capacity 9=derivedAttributes
                     BasicDevice      | 1=attributes 2=capacity 3=consumesCounters 4=nodeName \
                     5=nodeSelector 6=allNodes 7=taints 8=bindsToNode 9=bindingConditions \
                     10=bindingFailureConditions 11=allowMultipleAllocations \

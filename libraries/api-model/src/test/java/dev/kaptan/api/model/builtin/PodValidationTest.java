@@ -193,7 +193,7 @@ class PodValidationTest {
                 .contains(
                         "metadata.finalizers[0]: Invalid value: \"mine\": name is neither a"
                                 + " standard finalizer name nor is it fully qualified")
-                .contains("metadata.ownerReferences.uid: Invalid value: \"\": must not be empty");
+                .contains("metadata.ownerReferences[0].uid: Required value: must not be empty");
     }
 
     @Test

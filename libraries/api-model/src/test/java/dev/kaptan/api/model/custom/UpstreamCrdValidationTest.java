@@ -3,6 +3,7 @@ package dev.kaptan.api.model.custom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.UpstreamFixtures;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.api.model.validation.Field;
 
@@ -43,8 +44,9 @@ class UpstreamCrdValidationTest {
         rules.validateCreate(created);
         assertThat(created.causes()).containsExactlyInAnyOrderElementsOf(expected(row));
         if (row.path("code").asInt() == 201) {
-            assertThat(rules.warnings(definition, null)).isEqualTo(warnings(row));
-            assertThat(rules.warnings(definition, definition)).isEmpty();
+            assertThat(rules.warnings(definition, null, KubernetesRelease.DEFAULT))
+                    .isEqualTo(warnings(row));
+            assertThat(rules.warnings(definition, definition, KubernetesRelease.DEFAULT)).isEmpty();
             Field updated = Field.of(definition);
             rules.validateUpdate(updated, Field.of(definition));
             assertThat(updated.causes()).isEmpty();

@@ -72,7 +72,10 @@ public final class PodCertificateVerifier implements ValidatingAdmissionPlugin {
         Field stub = request.get("spec", "stubPKCS10Request");
         int size = stub(request.value()).length;
         if (size == 0) {
-            stub.required("");
+            request.get("spec")
+                    .invalidWithoutValue(
+                            "exactly one of (stubPKCS10Request) or (pkixPublicKey,"
+                                    + " proofOfPossession) must be set");
         } else if (size > MAX_STUB_BYTES) {
             stub.tooLong(MAX_STUB_BYTES);
         } else {

@@ -4,9 +4,9 @@ import dev.kaptan.api.engine.admission.AdmissionAttributes;
 import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
-import dev.kaptan.api.model.validation.ResourceNames;
 import dev.kaptan.cel.device.DeviceSelector;
 import dev.kaptan.cel.device.DeviceSelector.DeviceSelectorException;
 import dev.kaptan.plugin.admission.AdmissionRequest;
@@ -15,6 +15,7 @@ import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,9 +73,21 @@ public final class DeviceRequestAdmission implements ValidatingAdmissionPlugin {
             selectors(spec);
         }
         Field resource = spec.get("extendedResourceName");
-        resource.invalidIf(
-                resource.isSet() && !ResourceNames.isExtended(resource.text()),
-                "must be a valid extended resource name");
+        resource.checkIfSet(DeviceRequestAdmission::extendedResourceErrors);
+    }
+
+    private static List<String> extendedResourceErrors(String name) {
+        var errors = new ArrayList<String>();
+        if (!name.contains("/")) {
+            errors.add("a name must be a domain-prefixed path, such as 'example.com/my-prop'");
+        } else if (name.contains("kubernetes.io/")) {
+            errors.add("must not have \"kubernetes.io/\" domain");
+        }
+        if (name.startsWith("requests.")) {
+            errors.add("must not have \"requests.\" prefix");
+        }
+        errors.addAll(NameValidation.qualifiedName("requests." + name));
+        return errors;
     }
 
     /** Checks an allocation that newly grants admin access. */

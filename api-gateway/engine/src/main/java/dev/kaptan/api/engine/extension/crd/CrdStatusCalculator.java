@@ -6,14 +6,13 @@ import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.NAMES_A
 import static dev.kaptan.api.model.builtin.extension.JsonStatusCondition.NON_STRUCTURAL;
 
 import dev.kaptan.api.model.builtin.extension.JsonStatusCondition;
+import dev.kaptan.api.model.custom.ApiApprovalValidation;
 import dev.kaptan.api.model.json.Json;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Instant;
 import java.util.Collection;
 
@@ -116,7 +115,7 @@ final class CrdStatusCalculator {
             return new JsonStatusCondition(
                     APPROVED, false, "UnapprovedAnnotation", "not approved: \"" + text + "\"");
         }
-        return isUrl(text)
+        return ApiApprovalValidation.isUrl(text)
                 ? new JsonStatusCondition(
                         APPROVED, true, "ApprovedAnnotation", "approved in " + text)
                 : new JsonStatusCondition(
@@ -127,14 +126,5 @@ final class CrdStatusCalculator {
                                 + APPROVAL
                                 + "\" with either a URL or a reason starting with \"unapproved\","
                                 + " see https://github.com/kubernetes/enhancements/pull/1111");
-    }
-
-    private static boolean isUrl(String text) {
-        try {
-            URI uri = new URI(text);
-            return uri.getScheme() != null && uri.getHost() != null;
-        } catch (URISyntaxException e) {
-            return false;
-        }
     }
 }

@@ -46,7 +46,10 @@ record AccessAttributes(RequestInfo request, List<String> ignored) {
         }
         if (root.hasErrors()) {
             throw ApiException.invalid(
-                    "authorization.k8s.io", "", "", ReleaseMessages.of(release, root.causes()));
+                    "authorization.k8s.io",
+                    "",
+                    "",
+                    ReleaseMessages.causes(release, kind, root.causes()));
         }
         return spec.path("resourceAttributes").isObject()
                 ? resource(spec.path("resourceAttributes"))
@@ -57,13 +60,11 @@ record AccessAttributes(RequestInfo request, List<String> ignored) {
         Field spec = review.get("spec");
         Field resource = spec.get("resourceAttributes");
         Field path = shown(spec);
-        path.invalidIf(
-                resource.isObject() && path.isObject(),
-                "cannot be specified in combination with resourceAttributes");
-        resource.invalidIf(
-                !resource.isObject() && !path.isObject(),
-                "exactly one of nonResourceAttributes or resourceAttributes must be"
-                        + " specified");
+        path.reportedAt(spec)
+                .invalidIf(
+                        resource.isObject() == path.isObject(),
+                        "exactly one of nonResourceAttributes or resourceAttributes must be"
+                                + " specified");
         Field metadata = review.get("metadata");
         metadata.invalidIf(
                 CLIENT_METADATA.stream().anyMatch(metadata::has),

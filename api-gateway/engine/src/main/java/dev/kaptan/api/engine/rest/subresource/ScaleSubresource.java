@@ -24,6 +24,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.Subresource.ScalePaths;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
 
@@ -46,6 +47,7 @@ public final class ScaleSubresource {
     private final WritePipeline pipeline;
     private final ServerSideApplyHandler applying;
     private final ResponseEncoder encoder;
+    private final boolean validatesMetadata;
 
     public ScaleSubresource(
             ServedResources resources,
@@ -54,6 +56,7 @@ public final class ScaleSubresource {
             Clock clock) {
         this.scaleKind =
                 Objects.requireNonNull(resources.kinds().byKind("autoscaling", "v1", "Scale"));
+        this.validatesMetadata = !resources.kinds().release().isAtLeast(KubernetesRelease.V1_37);
         this.pipeline = pipeline;
         this.applying = new ServerSideApplyHandler(pipeline, encoder, clock);
         this.encoder = encoder;
@@ -155,11 +158,11 @@ public final class ScaleSubresource {
         return patched;
     }
 
-    private static ObjectNode scaled(
+    private ObjectNode scaled(
             WriteTarget target, ScaleView view, ObjectNode old, ObjectNode scale) {
         RequestBodyDecoder.alignNamespace(scale, target);
         RequestBodyDecoder.requireName(scale, target);
-        if (!view.custom()) {
+        if (!view.custom() && validatesMetadata) {
             requireValidMetadata(scale);
         }
         ObjectNode scaled = old.deepCopy();

@@ -23,6 +23,7 @@ import dev.kaptan.api.model.release.DisabledFields;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +145,7 @@ public final class TokenSubresource {
                 Json.at(body, "spec", "audiences").valueStream().map(a -> a.asString("")).toList();
         JsonNode bound = Json.at(body, "spec", "boundObjectRef");
         BoundObjects to = bound(account, bound);
+        rejectAttestations(body);
         Instant expiry = now.plusSeconds(seconds(body));
         boolean extended =
                 to.pod() != null
@@ -161,6 +163,17 @@ public final class TokenSubresource {
                 to.pod(),
                 to.secret(),
                 to.node());
+    }
+
+    /** They are for tokens that are bound to a webhook, which is an alpha feature. */
+    private static void rejectAttestations(ObjectNode body) {
+        Field attestations = Field.of(body).get("spec", "attestations");
+        if (!attestations.isEmpty()) {
+            attestations.invalid(
+                    "attestations may only be specified with a webhook bound object reference");
+            throw ApiException.invalid(
+                    "authentication.k8s.io", "TokenRequest", "", attestations.causes());
+        }
     }
 
     private static long seconds(ObjectNode body) {

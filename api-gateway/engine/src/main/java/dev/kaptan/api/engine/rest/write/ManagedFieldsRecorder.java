@@ -8,6 +8,7 @@ import dev.kaptan.api.model.apply.FieldManager.WriteInfo;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.kind.KindStrategySupport;
+import dev.kaptan.api.model.release.KubernetesRelease;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -67,12 +68,15 @@ public final class ManagedFieldsRecorder {
      * Updates {@code managedFields}, unless that was already done for this write or the write's
      * scope is {@code AS_COMPUTED}.
      */
-    static void update(PendingWrite pendingWrite, Clock clock) {
+    static void update(PendingWrite pendingWrite, KubernetesRelease release, Clock clock) {
         if (pendingWrite.recorded() || pendingWrite.writeScope() == WriteScope.AS_COMPUTED) {
             return;
         }
         if (pendingWrite.target().subresource().equals("scale")) {
             updateByScale(pendingWrite);
+        } else if (release.isAtLeast(KubernetesRelease.V1_37)) {
+            manager(pendingWrite.target(), pendingWrite.writeScope(), clock)
+                    .updateOrKeep(pendingWrite.oldObject(), pendingWrite.object());
         } else {
             manager(pendingWrite.target(), pendingWrite.writeScope(), clock)
                     .update(pendingWrite.oldObject(), pendingWrite.object());

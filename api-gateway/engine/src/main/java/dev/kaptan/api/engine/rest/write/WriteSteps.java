@@ -86,7 +86,7 @@ final class WriteSteps {
         try (WriteSideEffects effects = pendingWrite.effects()) {
             applyDefaults(pendingWrite);
             OwnerReferenceDeduplicator.drop(pendingWrite);
-            ManagedFieldsRecorder.update(pendingWrite, clock);
+            ManagedFieldsRecorder.update(pendingWrite, release, clock);
             pendingWrite.view().mutate(admission, pendingWrite.admission());
             PendingWrite prepared = completeAsStable(pendingWrite);
             pendingWrite.view().validate(admission, prepared.admission());
@@ -223,7 +223,9 @@ final class WriteSteps {
         Kind kind = pendingWrite.kind();
         ObjectNode object = pendingWrite.object();
         ObjectNode old = pendingWrite.oldObject();
-        List<Cause> causes = ReleaseMessages.of(release, causes(pendingWrite, object, old));
+        List<Cause> causes =
+                ReleaseMessages.causes(
+                        release, builtInName(kind), causes(pendingWrite, object, old));
         if (!causes.isEmpty()) {
             throw pendingWrite.target().invalid(causes);
         }
@@ -231,12 +233,18 @@ final class WriteSteps {
             pendingWrite
                     .effects()
                     .warn(
-                            kind.strategy().warnings(object, old).stream()
-                                    .map(warning -> ReleaseMessages.of(release, warning))
-                                    .toList());
+                            ReleaseMessages.warnings(
+                                    release,
+                                    builtInName(kind),
+                                    kind.strategy().warnings(object, old)));
         } else if (pendingWrite.writeScope() == WriteScope.STATUS) {
             pendingWrite.effects().warn(kind.strategy().statusWarnings(object));
         }
+    }
+
+    /** A custom resource may have the kind of a built-in one, without its rules. */
+    private static String builtInName(Kind kind) {
+        return kind.isTyped() ? kind.kind() : "";
     }
 
     private static SubresourceStrategy subresource(PendingWrite pendingWrite) {

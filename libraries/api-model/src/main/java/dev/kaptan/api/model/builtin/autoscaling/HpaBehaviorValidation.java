@@ -24,6 +24,9 @@ final class HpaBehaviorValidation {
         Field window = rules.get("stabilizationWindowSeconds");
         window.invalidIf(window.number() < 0, "must be greater than or equal to zero");
         validateMax(window, MAX_WINDOW_SECONDS);
+        Field tolerance = rules.get("tolerance");
+        tolerance.invalidIf(
+                tolerance.quantity().signum() < 0, "must be greater than or equal to 0");
         rules.get("policies").require("must specify at least one Policy");
         for (Field policy : rules.get("policies").items()) {
             policy.get("value").requirePositive();

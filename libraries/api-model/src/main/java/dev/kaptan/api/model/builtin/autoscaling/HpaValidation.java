@@ -16,7 +16,8 @@ final class HpaValidation {
         Field max = spec.get("maxReplicas").or(0);
         int lowest = release.enables(FeatureGate.HPA_SCALE_TO_ZERO) ? 0 : 1;
         min.invalidIf(min.number() < lowest, "must be greater than or equal to " + lowest);
-        max.invalidIf(max.number() < 1, "must be greater than 0");
+        max.requiredIf(max.number() == 0, "must be set and greater than 0");
+        max.invalidIf(max.number() < 0, "must be greater than or equal to 1");
         max.invalidIf(
                 max.number() < min.number(), "must be greater than or equal to `minReplicas`");
         ObjectReferenceValidation.validateKindAndName(spec.get("scaleTargetRef"));
@@ -49,5 +50,9 @@ final class HpaValidation {
     static void validateStatus(Field autoscaler) {
         autoscaler.get("status", "currentReplicas").requireNonNegative();
         autoscaler.get("status", "desiredReplicas").requireNonNegative();
+        autoscaler
+                .get("status", "conditions")
+                .items()
+                .forEach(condition -> condition.get("observedGeneration").requireNonNegative());
     }
 }

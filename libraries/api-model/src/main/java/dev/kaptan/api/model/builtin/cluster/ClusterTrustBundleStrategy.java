@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.meta.ObjectMetaValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.PemBlock;
@@ -49,6 +50,9 @@ public final class ClusterTrustBundleStrategy implements KindStrategy {
 
     @Override
     public void validateCreate(Field bundle) {
+        ObjectMetaValidation.validateGenerateName(
+                bundle.get("metadata", "generateName"),
+                prefix -> validateName(prefix, bundle.get("spec", "signerName").text()));
         Field signer = bundle.get("spec", "signerName");
         bundle.get("metadata", "name").checkIfNotEmpty(name -> validateName(name, signer.text()));
         if (!signer.isEmpty()) {

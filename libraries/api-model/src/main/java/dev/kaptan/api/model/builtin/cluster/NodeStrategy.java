@@ -141,13 +141,17 @@ public final class NodeStrategy implements KindStrategy {
         validateCreate(node);
         Field spec = node.get("spec");
         Field before = old.get("spec");
-        for (String field : List.of("podCIDRs", "providerID")) {
-            if (before.has(field) && spec.get(field).differsFrom(before.get(field))) {
-                spec.get(field)
-                        .forbidden(
-                                "node updates may not change %s except from \"\" to valid"
-                                        .formatted(field.replace("CIDRs", "CIDR")));
-            }
+        spec.get("podCIDRs")
+                .forbiddenIf(
+                        before.has("podCIDRs")
+                                && spec.get("podCIDRs").differsFrom(before.get("podCIDRs")),
+                        "node updates may not change podCIDR except from \"\" to valid");
+        Field provider = spec.get("providerID");
+        if (before.has("providerID") && provider.differsFrom(before.get("providerID"))) {
+            provider.invalidValue(
+                    "null",
+                    "field cannot be %s once set"
+                            .formatted(provider.isSet() ? "modified" : "cleared"));
         }
         Field id = spec.get("externalID");
         id.forbiddenIf(id.differsFrom(before.get("externalID")), "may not be updated");

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
@@ -10,6 +11,7 @@ import dev.kaptan.api.model.validation.Field;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;
@@ -40,10 +42,15 @@ public final class PodCertificateRequestStrategy extends StatusStrategy {
     /** Validates the annotations that a Pod's author passes to the signer. */
     public static void validateUserAnnotations(Field annotations) {
         for (String key : annotations.keys()) {
-            List<String> problems = NameValidation.qualifiedName(key.toLowerCase(Locale.ROOT));
-            problems.forEach(problem -> annotations.invalid(key, problem));
-            if (problems.isEmpty() && !key.contains("/")) {
-                annotations.invalid(key, "must be a domain-prefixed key (such as \"acme.io/foo\")");
+            String lower = key.toLowerCase(Locale.ROOT);
+            List<String> problems = NameValidation.qualifiedName(lower);
+            if (key.isEmpty()) {
+                annotations.required("");
+            } else if (!problems.isEmpty()) {
+                problems.forEach(problem -> annotations.invalid(lower, problem));
+            } else if (!key.contains("/")) {
+                annotations.invalid(
+                        lower, "must be a domain-prefixed key (such as \"acme.io/foo\")");
             }
         }
         if (!ObjectMetaValidation.annotationsFit(annotations.value())) {
@@ -129,5 +136,16 @@ public final class PodCertificateRequestStrategy extends StatusStrategy {
                                     + " the PodCertificateRequest"
                             : null;
         };
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
+        super.prepareForStatusUpdate(object, old);
+        KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 }

@@ -4,8 +4,12 @@ import dev.kaptan.api.model.builtin.claim.VolumeSourceValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Validates the names of device attributes and capacities, such as {@code example.com/model}. */
@@ -69,5 +73,17 @@ final class DeviceNames {
         VolumeSourceValidation.validateDriverName(device.get("driver"));
         validatePool(device.get("pool"));
         device.get("device").check(NameValidation::dnsLabel);
+    }
+
+    static List<String> shareId(String id) {
+        return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+                ? List.of()
+                : List.of("must be a lowercase UUID in 8-4-4-4-12 format");
+    }
+
+    /** Reports each item whose key equals that of an earlier one, and shows the whole item. */
+    static void requireDistinct(Field list, Function<Field, JsonNode> key) {
+        var seen = new HashSet<JsonNode>();
+        list.items().stream().filter(item -> !seen.add(key.apply(item))).forEach(Field::duplicate);
     }
 }

@@ -1,10 +1,15 @@
 package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.builtin.claim.VolumeSourceValidation;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
 
 /** The strategy for DeviceTaintRules (KEP-5055). */
 public final class DeviceTaintRuleStrategy extends SpecStatusStrategy {
@@ -22,7 +27,23 @@ public final class DeviceTaintRuleStrategy extends SpecStatusStrategy {
             DeviceNames.validatePool(selector.get("pool"));
         }
         selector.get("device").checkIfSet(NameValidation::dnsLabel);
-        spec.get("taint", "value").check(NameValidation::labelValue);
+        validateTaint(spec.get("taint"));
+    }
+
+    static void validateTaint(Field taint) {
+        taint.get("key").check(NameValidation::qualifiedName);
+        taint.get("value").check(NameValidation::labelValue);
+    }
+
+    @Override
+    public void prepareForStatusUpdate(ObjectNode rule, ObjectNode old) {
+        super.prepareForStatusUpdate(rule, old);
+        KindStrategySupport.restoreMetadata(rule, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.builtin.device;
 
+import dev.kaptan.api.model.builtin.claim.VolumeSourceValidation;
 import dev.kaptan.api.model.builtin.pod.NodeSelectorValidation;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.validation.Field;
@@ -38,7 +39,7 @@ final class ResourceClaimStatusValidation {
                         .map(ResourceClaimStatusValidation::id)
                         .collect(Collectors.toSet());
         Field devices = claim.get("status", "devices");
-        devices.requireUnique(device -> device.get("deviceID").with(id(device)));
+        DeviceNames.requireDistinct(devices, ResourceClaimStatusValidation::id);
         for (Field device : devices.items()) {
             if (!allocated.contains(id(device))) {
                 device.invalidValue(id(device), "must be an allocated device in the claim");
@@ -72,12 +73,21 @@ final class ResourceClaimStatusValidation {
         for (Field result : allocation.get("devices", "results").items()) {
             requireRequest.accept(result.get("request"));
             DeviceNames.validateId(result);
+            DeviceBindingValidation.validate(result);
+            result.get("shareID").checkIfSet(DeviceNames::shareId);
+            result.get("tolerations").items().forEach(ResourceClaimValidation::validateToleration);
         }
         for (Field config : allocation.get("devices", "config").items()) {
             config.get("source").require();
             config.get("source").requireOneOf("FromClaim", "FromClass");
             config.get("requests").items().forEach(requireRequest);
-            config.get("opaque").require();
+            Field opaque = config.get("opaque");
+            opaque.requiredIf(!opaque.isSet(), "");
+            if (opaque.isSet()) {
+                VolumeSourceValidation.validateDriverName(opaque.get("driver"));
+                opaque.get("parameters").requiredIf(!opaque.has("parameters"), "");
+                opaque.get("parameters").requireObjectIfSet();
+            }
         }
         Field nodes = allocation.get("nodeSelector");
         if (nodes.isSet()) {
@@ -88,7 +98,7 @@ final class ResourceClaimStatusValidation {
     private static void validateConsumers(Field claim, Field old) {
         Field consumers = claim.get("status", "reservedFor");
         consumers.limitItems(MAX_CONSUMERS);
-        consumers.requireUnique(consumer -> consumer.get("uid"));
+        DeviceNames.requireDistinct(consumers, consumer -> consumer.get("uid").value());
         consumers
                 .items()
                 .forEach(consumer ->
@@ -106,6 +116,7 @@ final class ResourceClaimStatusValidation {
     }
 
     private static void validateDevice(Field device) {
+        device.get("shareID").checkIfSet(DeviceNames::shareId);
         Field conditions = device.get("conditions");
         conditions.limitItems(MAX_CONDITIONS);
         ConditionValidation.validate(conditions);

@@ -38,8 +38,12 @@ final class ResourceClaimValidation {
             validateRequestReferences(constraint.get("requests"));
             Field match = constraint.get("matchAttribute");
             Field distinct = constraint.get("distinctAttribute");
-            DeviceNames.validateFullyQualified(match.isSet() ? match : distinct);
-            match.requiredIf(!match.isSet() && !distinct.isSet(), "");
+            DeviceNames.validateFullyQualified(match);
+            DeviceNames.validateFullyQualified(distinct);
+            constraint.requiredIf(
+                    !match.isSet() && !distinct.isSet(),
+                    "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required, but"
+                            + " multiple fields are set");
         }
         devices.get("config")
                 .items()
@@ -47,7 +51,9 @@ final class ResourceClaimValidation {
     }
 
     private void validateRequest(Field request) {
-        request.get("name").requireNew(names);
+        if (!names.add(request.get("name").text())) {
+            request.duplicate();
+        }
         Field alternatives = request.get("firstAvailable");
         alternatives.limitItems(MAX_ALTERNATIVES);
         String one = "exactly one of `exactly` or `firstAvailable` is required";
@@ -61,7 +67,7 @@ final class ResourceClaimValidation {
         for (Field alternative : alternatives.items()) {
             Field name = alternative.get("name").or("");
             if (!names.add(request.get("name").text() + "/" + name.text())) {
-                name.duplicate();
+                alternative.duplicate();
             }
             validateCount(alternative);
         }
@@ -88,7 +94,7 @@ final class ResourceClaimValidation {
         }
     }
 
-    private static void validateToleration(Field toleration) {
+    static void validateToleration(Field toleration) {
         toleration.get("key").checkIfSet(NameValidation::qualifiedName);
         toleration.get("operator").requireOneOf("Equal", "Exists");
         toleration.get("effect").checkOneOf("NoExecute", "NoSchedule", "None");

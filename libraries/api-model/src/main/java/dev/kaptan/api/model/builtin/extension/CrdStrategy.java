@@ -4,6 +4,7 @@ import dev.kaptan.api.model.custom.CrdValidator;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,10 @@ public final class CrdStrategy extends SpecStatusStrategy {
 
     private final CrdValidator rules;
 
-    public CrdStrategy(CrdValidator rules) {
+    private final KubernetesRelease release;
+
+    public CrdStrategy(CrdValidator rules, KubernetesRelease release) {
+        this.release = release;
         this.rules = rules;
     }
 
@@ -47,7 +51,7 @@ public final class CrdStrategy extends SpecStatusStrategy {
 
     @Override
     public List<String> warnings(ObjectNode crd, @Nullable ObjectNode old) {
-        return rules.warnings(crd, old);
+        return rules.warnings(crd, old, release);
     }
 
     @Override

@@ -3,6 +3,12 @@ package dev.kaptan.api.model.builtin.extension;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.validation.Field;
 
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.List;
+
 /**
  * The strategy for MutatingAdmissionPolicies. CEL expressions are validated elsewhere, when they
  * are compiled.
@@ -16,6 +22,7 @@ public final class MutatingPolicyStrategy extends GenerationStrategy {
 
     @Override
     public void validateCreate(Field policy) {
+        StaticConfigurationNames.validate(policy);
         Field spec = policy.get("spec");
         AdmissionPolicyValidation.validatePolicy(spec);
         AdmissionPolicyValidation.validateMutatingOperations(spec.get("matchConstraints"));
@@ -42,5 +49,10 @@ public final class MutatingPolicyStrategy extends GenerationStrategy {
             mutation.get(other)
                     .invalid("{" + other + "}", "must not be specified when patchType is " + type);
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode policy, @Nullable ObjectNode old) {
+        return StaticConfigurationNames.warnings(policy);
     }
 }

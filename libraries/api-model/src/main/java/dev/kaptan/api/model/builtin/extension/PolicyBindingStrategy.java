@@ -3,6 +3,10 @@ package dev.kaptan.api.model.builtin.extension;
 import dev.kaptan.api.model.kind.GenerationStrategy;
 import dev.kaptan.api.model.validation.Field;
 
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.HashSet;
 import java.util.List;
 
@@ -24,6 +28,7 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
 
     @Override
     public void validateCreate(Field binding) {
+        StaticConfigurationNames.validate(binding);
         Field spec = binding.get("spec");
         AdmissionPolicyValidation.validateBinding(spec);
         if (mutating) {
@@ -44,5 +49,10 @@ public final class PolicyBindingStrategy extends GenerationStrategy {
                 seen.contains("Deny") && seen.contains("Warn"),
                 "must not contain both Deny and Warn (repeating the same validation failure"
                         + " information in the API response and headers serves no purpose)");
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode binding, @Nullable ObjectNode old) {
+        return StaticConfigurationNames.warnings(binding);
     }
 }

@@ -6,6 +6,8 @@ import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashSet;
@@ -28,6 +30,7 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
 
     @Override
     public void validateCreate(Field policy) {
+        StaticConfigurationNames.validate(policy);
         Field spec = policy.get("spec");
         AdmissionPolicyValidation.validatePolicy(spec);
         Field validations = spec.get("validations");
@@ -105,5 +108,10 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
     @Override
     public List<String> resetFields(String subresource) {
         return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode policy, @Nullable ObjectNode old) {
+        return StaticConfigurationNames.warnings(policy);
     }
 }

@@ -7,6 +7,11 @@ import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ReviewVersionsValidation;
 import dev.kaptan.api.model.validation.WebhookClientConfigValidation;
 
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +25,14 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
     private static final List<String> ALLOWED_SIDE_EFFECTS = List.of("None", "NoneOnDryRun");
     private static final int MAX_TIMEOUT_SECONDS = 30;
     private static final int MIN_NAME_SEGMENTS = 3;
+    private static final Set<String> EXCLUDED =
+            Set.of(
+                    "selfsubjectreviews.authentication.k8s.io",
+                    "tokenreviews.authentication.k8s.io",
+                    "localsubjectaccessreviews.authorization.k8s.io",
+                    "selfsubjectaccessreviews.authorization.k8s.io",
+                    "selfsubjectrulesreviews.authorization.k8s.io",
+                    "subjectaccessreviews.authorization.k8s.io");
 
     @Override
     public boolean allowsUnconditionalUpdate() {
@@ -28,6 +41,7 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
 
     @Override
     public void validateCreate(Field configuration) {
+        StaticConfigurationNames.validate(configuration);
         Set<String> names = new HashSet<>();
         for (Field webhook : configuration.get("webhooks").items()) {
             validateWebhook(webhook);
@@ -78,5 +92,29 @@ public final class WebhookConfigurationStrategy extends GenerationStrategy {
         } else if (name.text().split("\\.").length < MIN_NAME_SEGMENTS) {
             name.invalid("should be a domain with at least three segments separated by dots");
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode configuration, @Nullable ObjectNode old) {
+        var warnings = new ArrayList<>(StaticConfigurationNames.warnings(configuration));
+        for (Field webhook : Field.of(configuration).get("webhooks").items()) {
+            webhook.get("rules").items().forEach(rule -> warnings.addAll(excludedResources(rule)));
+        }
+        return warnings;
+    }
+
+    private static List<String> excludedResources(Field rule) {
+        return rule.get("apiGroups").texts().stream()
+                .flatMap(group ->
+                        rule.get("resources").texts().stream()
+                                .map(resource -> resource + "." + group))
+                .distinct()
+                .filter(EXCLUDED::contains)
+                .map(resource ->
+                        rule.warning(
+                                resource
+                                        + " is excluded from admission webhooks; this rule will"
+                                        + " have no effect"))
+                .toList();
     }
 }

@@ -54,12 +54,12 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
 
     private void validateRules(Field rules, String peers) {
         for (Field rule : rules.items()) {
-            rule.get("ports").items().forEach(NetworkPolicyStrategy::validatePort);
+            rule.get("ports").items().forEach(this::validatePort);
             rule.get(peers).items().forEach(this::validatePeer);
         }
     }
 
-    private static void validatePort(Field rule) {
+    private void validatePort(Field rule) {
         Field port = rule.get("port");
         Field end = rule.get("endPort");
         if (port.isSet()) {
@@ -74,7 +74,9 @@ public final class NetworkPolicyStrategy extends GenerationStrategy {
                     "may not be specified when `port` is "
                             + (port.isSet() ? "non-numeric" : "not specified"));
         } else if (end.number() < port.number()) {
-            end.invalidValue(port.number(), "must be greater than or equal to `port`");
+            end.invalidValue(
+                    (release.isAtLeast(KubernetesRelease.V1_37) ? end : port).number(),
+                    "must be greater than or equal to `port`");
         }
     }
 

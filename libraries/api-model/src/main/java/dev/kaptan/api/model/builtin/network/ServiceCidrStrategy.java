@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin.network;
 
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.IpFields;
 
@@ -13,6 +14,11 @@ import java.util.List;
  * The strategy for ServiceCIDRs (KEP-1880), based on upstream's registry/networking/servicecidr.
  */
 public final class ServiceCidrStrategy extends StatusStrategy {
+    private final KubernetesRelease release;
+
+    public ServiceCidrStrategy(KubernetesRelease release) {
+        this.release = release;
+    }
 
     @Override
     public void validateCreate(Field range) {
@@ -55,5 +61,12 @@ public final class ServiceCidrStrategy extends StatusStrategy {
     public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
         super.prepareForStatusUpdate(object, old);
         KindStrategySupport.restoreMetadata(object, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return !subresource.isEmpty() && release.isAtLeast(KubernetesRelease.V1_36)
+                ? List.of("metadata", "spec")
+                : super.resetFields(subresource);
     }
 }

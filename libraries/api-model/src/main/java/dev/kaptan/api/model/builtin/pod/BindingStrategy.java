@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.builtin.pod;
 
 import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
 
 /** The strategy for Bindings, which assign Pods to nodes. */
@@ -12,6 +13,10 @@ public final class BindingStrategy implements KindStrategy {
         if (!kind.isEmpty() && !kind.is("Node")) {
             kind.requireOneOf("Node", "<empty>");
         }
-        binding.get("target", "name").require();
+        Field name = binding.get("target", "name");
+        name.require();
+        if (kind.isEmpty() || kind.is("Node")) {
+            name.checkIfNotEmpty(NameValidation::dnsSubdomain);
+        }
     }
 }

@@ -44,7 +44,7 @@ final class ContainerValidation {
             requireOneOf(restart, "NotRequired", "RestartContainer");
             restart.invalidIf(
                     podRestartPolicy.equals("Never") && !restart.is("NotRequired"),
-                    "must be 'NotRequired' when `restartPolicy` is 'Never'");
+                    "must be 'NotRequired' when pod `restartPolicy` is 'Never'");
         }
     }
 
@@ -59,6 +59,12 @@ final class ContainerValidation {
                         .get(name)
                         .forbidIfSet(
                                 "may not be set for init containers without restartPolicy=Always");
+            }
+            for (Field policy : container.get("resizePolicy").items()) {
+                Field restart = policy.get("restartPolicy");
+                restart.invalidIf(
+                        restart.is("RestartContainer"),
+                        "must not be set to 'RestartContainer' for non-sidecar initContainers");
             }
         }
         ProbeValidation.validate(container);

@@ -43,9 +43,7 @@ final class PodCreateValidation {
                         .map(volume -> podName + "-" + volume.get("name").text())
                         .collect(Collectors.toSet());
         for (Field volume : volumes) {
-            if (volume.get("image").isSet()) {
-                volume.get("image", "reference").require();
-            }
+
             if (volume.get("ephemeral").isSet() && !podName.isEmpty()) {
                 String claim = podName + "-" + volume.get("name").text();
                 NameValidation.dnsSubdomain(claim)

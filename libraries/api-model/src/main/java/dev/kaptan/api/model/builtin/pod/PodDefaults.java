@@ -66,7 +66,6 @@ public final class PodDefaults {
                 }
             }
         }
-        PodLevelResources.applyDefaults(spec);
     }
 
     private static void defaultPullPolicy(ObjectNode owner, String imageField, String policyField) {

@@ -41,6 +41,10 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
         if (resizesPods()) {
             KindStrategySupport.restoreField(Json.ensureObject(pod, "spec"), desired, "resources");
         }
+        if (release.enables(FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING)) {
+            PodLevelResources.keepIfUnset(pod, old);
+            PodLevelResources.applyDefaults(Json.ensureObject(pod, "spec"));
+        }
         KindStrategySupport.bumpGenerationIfChanged(pod, old);
     }
 
@@ -73,7 +77,16 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
                     "Pod QOS Class may not change as a result of resizing");
         }
         LISTS.forEach(list -> compareContainers(spec.get(list), before.get(list)));
-        compare(spec.get("resources"), before.get("resources"));
+        comparePodLevel(spec, before.get("resources"));
+    }
+
+    private static void comparePodLevel(Field spec, Field before) {
+        Field resources = spec.get("resources");
+        if (before.isSet() && !resources.isSet()) {
+            resources.forbidden("pod-level resources cannot be removed");
+        } else if (changesOthers(resources, before, "pod-level resource")) {
+            spec.forbidden("only cpu and memory resources are mutable at pod-level");
+        }
     }
 
     /** Returns why the Pod cannot be resized at all, or an empty string. */
@@ -81,7 +94,8 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
         if (!resizesPods()
                 && (PodLevelResources.isUsed(old.path("spec"))
                         || PodLevelResources.isUsed(pod.path("spec")))) {
-            return "pods with pod-level resources cannot be resized";
+            return "resize of pods with pod-level resources is forbidden when"
+                    + " InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled";
         }
         if (Json.at(old, "metadata", "annotations").has(PodAnnotations.MIRROR)) {
             return "static pods cannot be resized";
@@ -117,7 +131,7 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
                         .get("name")
                         .forbidden("containers may not be renamed or reordered on resize");
             } else if (isResizable(container)) {
-                compare(container.get("resources"), before.item(i).get("resources"));
+                compare(container, before.item(i));
             } else if (container.differsFrom(before.item(i))) {
                 container
                         .reportedAt("spec")
@@ -132,12 +146,35 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
                 || release.enables(FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS);
     }
 
-    private static void compare(Field resources, Field before) {
+    private static void compare(Field container, Field before) {
+        boolean othersChanged =
+                changesOthers(container.get("resources"), before.get("resources"), "resource");
+        if (container.path().startsWith("spec.containers")) {
+            container
+                    .reportedAt("spec")
+                    .forbiddenIf(othersChanged, "only cpu and memory resources are mutable");
+            return;
+        }
+        container.forbiddenIf(
+                othersChanged,
+                "only cpu and memory resources for init or sidecar containers are mutable");
+        container.forbiddenIf(
+                !container.get("restartPolicy").is("Always")
+                        && container.differsFrom(before)
+                        && container.get("resizePolicy").items().stream()
+                                .anyMatch(policy ->
+                                        policy.get("restartPolicy").is("RestartContainer")),
+                "non-sidecar init containers with a resize policy of RestartContainer cannot be"
+                        + " resized");
+    }
+
+    /** Reports removed amounts, and returns whether anything but CPU and memory has changed. */
+    private static boolean changesOthers(Field resources, Field before, String noun) {
         boolean othersChanged = resources.get("claims").differsFrom(before.get("claims"));
         for (String part : List.of("limits", "requests")) {
             Field amounts = resources.get(part);
             if (!amounts.keys().containsAll(before.get(part).keys())) {
-                amounts.forbidden("resource %s cannot be removed".formatted(part));
+                amounts.forbidden("%s %s cannot be removed".formatted(noun, part));
             }
             othersChanged |=
                     amounts.keys().stream()
@@ -146,15 +183,6 @@ record PodResizeStrategy(KubernetesRelease release) implements SubresourceStrate
                                             && amounts.key(name)
                                                     .differsFrom(before.get(part).key(name)));
         }
-        if (othersChanged) {
-            resources
-                    .reportedAt("spec")
-                    .forbidden(
-                            "only cpu and memory resources %sare mutable"
-                                    .formatted(
-                                            resources.path().startsWith("spec.initContainers")
-                                                    ? "for sidecar containers "
-                                                    : ""));
-        }
+        return othersChanged;
     }
 }

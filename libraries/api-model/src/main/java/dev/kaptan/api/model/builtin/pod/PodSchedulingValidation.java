@@ -38,6 +38,10 @@ final class PodSchedulingValidation {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator").or("");
         key.checkIfNotEmpty(NameValidation::qualifiedName);
+        if (operator.is("Lt")
+                || operator.is("Gt")) { // Upstream lists them although their feature is disabled.
+            operator.notSupported(operator.value(), List.of("Equal", "Exists", "Lt", "Gt"));
+        }
         operator.invalidIf(
                 key.isEmpty() && !operator.is("Exists"),
                 "operator must be Exists when `key` is empty, which means \"match all values"

@@ -20,6 +20,8 @@ final class PodStatusRules {
     private static final List<String> KINDS =
             List.of("container", "initContainer", "ephemeralContainer");
 
+    private static final long MAX_UID = 0xFFFF_FFFFL;
+
     private PodStatusRules() {}
 
     /** Keeps {@code podIP} and {@code podIPs} equal. The older field wins. */
@@ -48,6 +50,12 @@ final class PodStatusRules {
         }
     }
 
+    /** Keeps what the controller and the scheduler have recorded of the Pod's claims. */
+    static void preserveClaims(ObjectNode status, JsonNode old) {
+        keepIfUnset(status, old, "resourceClaimStatuses");
+        keepIfUnset(status, old, "extendedResourceClaimStatus");
+    }
+
     private static void keepIfUnset(ObjectNode object, JsonNode old, String field) {
         if (old.has(field)) {
             object.putIfAbsent(field, old.get(field));
@@ -74,6 +82,7 @@ final class PodStatusRules {
         validateAddresses(status);
         validateClaims(status.get("resourceClaimStatuses"), pod.get("spec", "resourceClaims"));
         KINDS.forEach(kind -> validateContainers(status.get(kind + "Statuses"), old, kind));
+        PodDeviceStatusValidation.validate(pod);
     }
 
     static List<String> warnings(ObjectNode pod) {
@@ -111,9 +120,7 @@ final class PodStatusRules {
             name.invalidIf(
                     !names.contains(name.text()),
                     "must match the name of an entry in `spec.resourceClaims`");
-            status.get("resourceClaimName")
-                    .reportedAt(name)
-                    .checkIfSet(NameValidation::dnsSubdomain);
+            status.get("resourceClaimName").checkIfSet(NameValidation::dnsSubdomain);
         }
     }
 
@@ -128,8 +135,9 @@ final class PodStatusRules {
             if (Containers.isWindows(old.get("spec"))) {
                 user.forbidIfSet("cannot be set for a windows pod");
             }
+            user.get("uid").requireBetween(0, MAX_UID);
             Stream.concat(
-                            Stream.of(user.get("uid"), user.get("gid")),
+                            Stream.of(user.get("gid")),
                             user.get("supplementalGroups").items().stream())
                     .forEach(id -> id.requireBetween(0, Integer.MAX_VALUE));
         }

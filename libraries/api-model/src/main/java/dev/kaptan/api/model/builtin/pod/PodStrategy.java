@@ -5,11 +5,14 @@ import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.quota.PodQos;
+import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.helpers.resource.QosClass;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
@@ -26,6 +29,9 @@ public final class PodStrategy implements KindStrategy {
     public void applyDefaults(ObjectNode pod) {
         if (pod.get("spec") instanceof ObjectNode spec) {
             PodDefaults.applyToPod(spec);
+            if (!defaultsResourcesLate()) {
+                PodLevelResources.applyEarlyDefaults(spec);
+            }
         }
         if (Json.at(pod, "metadata").has("uid")) { // Admission rejects it in a new Pod.
             PodDefaults.dropEmptyOverhead(pod.path("spec"));
@@ -33,6 +39,10 @@ public final class PodStrategy implements KindStrategy {
         if (pod.get("status") instanceof ObjectNode status) {
             PodStatusRules.applyDefaults(status);
         }
+    }
+
+    private boolean defaultsResourcesLate() {
+        return release.enables(FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING);
     }
 
     @Override
@@ -46,10 +56,13 @@ public final class PodStrategy implements KindStrategy {
         limitGracePeriod(pod);
         MatchLabelKeys.mergeIntoSelectors(Field.of(pod));
         PodAnnotations.copyAppArmorProfiles(Field.of(pod));
-        String requested = Json.text(pod, "status", "qosClass"); // Upstream keeps the client's.
-        ObjectNode status = pod.putObject("status");
-        status.put("phase", "Pending")
-                .put("qosClass", requested.isEmpty() ? PodQos.of(pod).apiName() : requested);
+        if (defaultsResourcesLate()) {
+            pod.remove("status");
+            PodLevelResources.applyDefaults(Json.ensureObject(pod, "spec"));
+        }
+        String qosClass = qosClass(pod);
+        ObjectNode status =
+                pod.putObject("status").put("phase", "Pending").put("qosClass", qosClass);
         if (!Json.at(pod, "spec", "schedulingGates").isEmpty()) {
             status.putArray("conditions")
                     .addObject()
@@ -61,8 +74,24 @@ public final class PodStrategy implements KindStrategy {
         }
     }
 
+    /**
+     * Earlier releases keep the client's class, and take empty Pod-level resources for none at all.
+     */
+    private String qosClass(ObjectNode pod) {
+        JsonNode spec = pod.path("spec");
+        boolean hidesContainers =
+                spec.has("resources")
+                        && !PodLevelResources.isUsed(spec)
+                        && !release.enables(FeatureGate.POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS);
+        return pod.at("/status/qosClass")
+                .asString((hidesContainers ? QosClass.BEST_EFFORT : PodQos.of(pod)).apiName());
+    }
+
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode old) {
+        if (defaultsResourcesLate()) {
+            PodLevelResources.keepIfUnset(pod, old);
+        }
         limitGracePeriod(pod);
         KindStrategySupport.restoreField(pod, old, "status");
         KindStrategySupport.bumpGenerationIfChanged(pod, old);
@@ -74,6 +103,9 @@ public final class PodStrategy implements KindStrategy {
         KindStrategySupport.restoreMetadataField(pod, old, "ownerReferences");
         KindStrategySupport.restoreMetadataField(pod, old, "generation");
         PodStatusRules.preserve(Json.ensureObject(pod, "status"), old.path("status"));
+        if (release.isAtLeast(KubernetesRelease.V1_37)) {
+            PodStatusRules.preserveClaims(Json.ensureObject(pod, "status"), old.path("status"));
+        }
     }
 
     @Override

@@ -60,7 +60,10 @@ final class PodVolumeValidation {
             case "gcePersistentDisk" ->
                     VolumeSourceValidation.validate(
                             type, source.reportedAt(volume.get("persistentDisk")), false);
-            case "image" -> source.get("pullPolicy").checkOneOf("Always", "IfNotPresent", "Never");
+            case "image" -> {
+                source.get("reference").require();
+                source.get("pullPolicy").checkOneOf("Always", "IfNotPresent", "Never");
+            }
             case "ephemeral" -> validateEphemeral(source.get("volumeClaimTemplate"));
             case "emptyDir" ->
                     source.get("sizeLimit")

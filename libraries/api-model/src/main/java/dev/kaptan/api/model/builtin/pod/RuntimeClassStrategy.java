@@ -24,11 +24,8 @@ public final class RuntimeClassStrategy implements KindStrategy {
                 runtime.get("overhead", "podFixed").reportedAt("overhead"));
         Field tolerations = runtime.get("scheduling", "tolerations");
         tolerations.requireUnique(toleration -> toleration);
-        for (Field toleration :
-                tolerations.reportedAt("scheduling.tolerations.tolerations").items()) {
+        for (Field toleration : tolerations.items()) {
             PodSchedulingValidation.validateToleration(toleration);
-            toleration.get("effect").checkOneOf("NoExecute", "NoSchedule", "PreferNoSchedule");
-            toleration.get("operator").checkOneOf("Equal", "Exists");
         }
     }
 

@@ -19,10 +19,9 @@ final class SecurityContextValidation {
         validateContext(spec.get("securityContext"));
         spec.get("securityContext", "seLinuxChangePolicy").checkOneOf("MountOption", "Recursive");
         Field shared = spec.get("shareProcessNamespace");
-        shared.reportedAt(spec.get("securityContext", "shareProcessNamespace").path())
-                .invalidIf(
-                        shared.flag() && spec.get("hostPID").flag(),
-                        "ShareProcessNamespace and HostPID cannot both be enabled");
+        shared.invalidIf(
+                shared.flag() && spec.get("hostPID").flag(),
+                "ShareProcessNamespace and HostPID cannot both be enabled");
         boolean hasUserNamespace = spec.get("hostUsers").isSet() && !spec.get("hostUsers").flag();
         if (hasUserNamespace) {
             validateUserNamespace(spec);

@@ -4,6 +4,10 @@ import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.api.model.validation.ResourceNames;
 
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -125,5 +129,29 @@ public final class ResourceQuotaStrategy extends StatusStrategy {
                                         limited.has(name)
                                                 ? List.of()
                                                 : ResourceNames.quotaResource(name)));
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode quota, @Nullable ObjectNode old) {
+        Field hard = Field.of(quota).get("spec", "hard");
+        return old != null
+                ? List.of()
+                : Stream.of("cpu", "memory", "storage", "ephemeral-storage")
+                        .flatMap(resource -> requestAboveLimit(hard, resource))
+                        .toList();
+    }
+
+    private static Stream<String> requestAboveLimit(Field hard, String resource) {
+        boolean isShort = !hard.has("requests." + resource) && resource.matches("cpu|memory");
+        String name = isShort ? resource : "requests." + resource;
+        Field request = hard.key(name);
+        Field limit = hard.key("limits." + resource);
+        return request.isSet()
+                        && limit.isSet()
+                        && request.quantity().compareTo(limit.quantity()) > 0
+                ? Stream.of(
+                        "ResourceQuota %s (%s) should be less than limits.%s (%s)"
+                                .formatted(name, request.text(), resource, limit.text()))
+                : Stream.empty();
     }
 }

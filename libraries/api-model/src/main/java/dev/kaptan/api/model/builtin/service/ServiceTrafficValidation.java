@@ -24,7 +24,9 @@ final class ServiceTrafficValidation {
         Field spec = service.get("spec");
         validateAnnotations(service, release);
         Field ranges = spec.get("loadBalancerSourceRanges").reportedAt(RANGES);
-        ranges.items().forEach(range -> range.check(text -> IpFields.cidr(text.strip(), release)));
+        ranges.items()
+                .forEach(range ->
+                        range.check(range.text().strip(), text -> IpFields.cidr(text, release)));
         if (!spec.get("type").is(BALANCER)) {
             String why = "may only be used when `type` is 'LoadBalancer'";
             ranges.forbiddenIf(!ranges.isEmpty(), why);

@@ -52,6 +52,16 @@ final class ServiceWarnings {
                     "%s is ignored when spec.type is %s\"ExternalName\""
                             .formatted(ignored.path(), isExternal ? "" : "not "));
         }
+        if (spec.has("externalIPs") && !isExternal && !spec.get("clusterIP").is("None")) {
+            warnings.add(
+                    "spec.externalIPs is deprecated and may no longer be implemented in some"
+                            + " clusters");
+        }
+        Field distribution = spec.get("trafficDistribution");
+        if (distribution.is("PreferClose")) {
+            warnings.add(
+                    distribution.warning("\"PreferClose\" is deprecated; use \"PreferSameZone\""));
+        }
         return warnings;
     }
 }

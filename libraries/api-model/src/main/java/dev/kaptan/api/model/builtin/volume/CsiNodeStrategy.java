@@ -2,6 +2,7 @@ package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
@@ -11,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.util.HashMap;
+import java.util.List;
 
 /**
  * The strategy for CSINodes. A driver can be added and removed, but its entry cannot be changed.
@@ -57,5 +59,17 @@ public record CsiNodeStrategy(KubernetesRelease release) implements KindStrategy
         return release.enables(FeatureGate.MUTABLE_CSI_NODE_ALLOCATABLE_COUNT)
                 ? driver.deepCopy().without("allocatable")
                 : driver;
+    }
+
+    /** The status has only fields that are disabled, so a write to it changes nothing. */
+    @Override
+    public void prepareForStatusUpdate(ObjectNode node, ObjectNode old) {
+        KindStrategySupport.restoreField(node, old, "spec");
+        KindStrategySupport.restoreMetadata(node, old);
+    }
+
+    @Override
+    public List<String> resetFields(String subresource) {
+        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The strategy for StorageClasses. */
 public final class StorageClassStrategy implements KindStrategy {
@@ -49,17 +50,8 @@ public final class StorageClassStrategy implements KindStrategy {
     @Override
     public void validateUpdate(Field storageClass, Field old) {
         validateCreate(storageClass);
-        forbidUpdates(storageClass, old, "parameters", "provisioner", "reclaimPolicy");
-        storageClass.get("volumeBindingMode").requireUnchanged(old.get("volumeBindingMode"));
-    }
-
-    static void forbidUpdates(Field object, Field old, String... names) {
-        for (String name : names) {
-            object.get(name)
-                    .forbiddenIf(
-                            object.get(name).differsFrom(old.get(name)),
-                            "updates to " + name + " are forbidden.");
-        }
+        Stream.of("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode")
+                .forEach(field -> storageClass.get(field).requireUnchanged(old.get(field)));
     }
 
     static void validateParameters(Field parameters) {

@@ -64,4 +64,11 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
     public List<String> resetFields(String subresource) {
         return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
+
+    @Override
+    public void validateStatusUpdate(Field attachment, Field old) {
+        for (String error : List.of("attachError", "detachError")) {
+            attachment.get("status", error, "errorCode").requireBetween(0, Integer.MAX_VALUE);
+        }
+    }
 }

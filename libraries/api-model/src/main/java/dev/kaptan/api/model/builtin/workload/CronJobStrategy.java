@@ -5,13 +5,12 @@ import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.cron.CronSchedule;
+import dev.kaptan.helpers.time.GoTimeZones;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
-import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,16 +82,8 @@ public final class CronJobStrategy extends SpecStatusStrategy {
             zone.invalid(
                     "timeZone must be an explicit time zone as defined in"
                             + " https://www.iana.org/time-zones");
-        } else if (!isKnownZone(zone.text())) {
+        } else if (!GoTimeZones.isKnown(zone.text())) {
             zone.invalid("unknown time zone " + zone.text());
-        }
-    }
-
-    private static boolean isKnownZone(String zone) {
-        try {
-            return ZoneId.getAvailableZoneIds().contains(ZoneId.of(zone).getId());
-        } catch (DateTimeException e) {
-            return false;
         }
     }
 

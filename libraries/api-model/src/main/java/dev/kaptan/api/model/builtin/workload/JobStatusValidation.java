@@ -68,7 +68,7 @@ final class JobStatusValidation {
                 && status.get("startTime").differsFrom(started)
                 && !spec.get("suspend").flag()
                 && !isResuming) {
-            status.get("startTime").required("startTime cannot be removed for unsuspended job");
+            status.get("startTime").invalid("field is immutable for unsuspended job once set");
         }
     }
 

@@ -2,11 +2,11 @@ package dev.kaptan.api.model.builtin.workload;
 
 import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.SemanticEquality;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.validation.Field;
+import dev.kaptan.api.model.validation.IntOrPercentValidation;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -19,15 +19,8 @@ import java.util.List;
 /** The strategy for StatefulSets, based on upstream's registry/apps/statefulset. */
 public final class StatefulSetStrategy extends WorkloadStrategy {
 
-    private static final List<String> MUTABLE_FIELDS =
-            List.of(
-                    "replicas",
-                    "ordinals",
-                    "template",
-                    "updateStrategy",
-                    "revisionHistoryLimit",
-                    "persistentVolumeClaimRetentionPolicy",
-                    "minReadySeconds");
+    private static final List<String> IMMUTABLE =
+            List.of("selector", "volumeClaimTemplates", "serviceName", "podManagementPolicy");
 
     private final KubernetesRelease release;
 
@@ -88,6 +81,11 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
                 spec.get("updateStrategy", "type").is("OnDelete") && rolling.isSet(),
                 "only allowed for updateStrategy 'RollingUpdate'");
         rolling.get("partition").requireNonNegative();
+        Field unavailable = rolling.get("maxUnavailable");
+        if (unavailable.isSet()) {
+            IntOrPercentValidation.validate(unavailable, true);
+            unavailable.invalidIf(IntOrPercentValidation.isZero(unavailable), "cannot be 0");
+        }
     }
 
     @Override
@@ -139,22 +137,7 @@ public final class StatefulSetStrategy extends WorkloadStrategy {
 
     @Override
     void validateKindUpdate(Field set, Field old) {
-        set.get("spec")
-                .forbiddenIf(
-                        !SemanticEquality.isEqual(
-                                immutableFields(set.object()), immutableFields(old.object())),
-                        "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
-                            + " 'template', 'updateStrategy', 'revisionHistoryLimit',"
-                            + " 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are"
-                            + " forbidden");
-    }
-
-    private static JsonNode immutableFields(ObjectNode set) {
-        ObjectNode spec = Json.object();
-        if (set.get("spec") instanceof ObjectNode all) {
-            spec.setAll(all);
-        }
-        return spec.remove(MUTABLE_FIELDS);
+        IMMUTABLE.forEach(field -> set.get("spec", field).requireUnchanged(old.get("spec", field)));
     }
 
     /** Disables the base class's check, because this strategy rejects selector changes itself. */

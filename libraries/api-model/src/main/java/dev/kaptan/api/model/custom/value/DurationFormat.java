@@ -3,6 +3,8 @@ package dev.kaptan.api.model.custom.value;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 
+import dev.kaptan.helpers.time.GoDuration;
+
 import java.util.Locale;
 import java.util.Set;
 
@@ -19,21 +21,30 @@ final class DurationFormat {
     private static final Set<String> UNIT_PREFIXES =
             Set.of("nano", "micro", "milli", "sec", "min", "hour", "day", "week");
 
-    private static final Pattern PART = Pattern.compile("\\d+\\s*([A-Za-zµ]+)");
+    private static final Pattern PART = Pattern.compile("(\\d+)[ \\t\\n\\f\\r]*([A-Za-zµ]+)");
 
     private DurationFormat() {}
 
     static boolean isDuration(String text) {
-        if (text.matches("[+-]?0")) {
+        try {
+            GoDuration.parse(text);
             return true;
+        } catch (IllegalArgumentException notGo) {
+            return hasAmountWithUnit(text);
         }
-        Matcher parts = PART.matcher(text);
-        while (parts.find()) {
-            String unit = parts.group(1).toLowerCase(Locale.ROOT);
-            if (UNITS.contains(unit) || UNIT_PREFIXES.stream().anyMatch(unit::startsWith)) {
-                return true;
+    }
+
+    private static boolean hasAmountWithUnit(String text) {
+        boolean found = false;
+        for (Matcher parts = PART.matcher(text); parts.find(); ) {
+            try {
+                Long.parseLong(parts.group(1));
+            } catch (NumberFormatException tooLarge) {
+                return false;
             }
+            String unit = parts.group(2).toLowerCase(Locale.ROOT);
+            found |= UNITS.contains(unit) || UNIT_PREFIXES.stream().anyMatch(unit::startsWith);
         }
-        return false;
+        return found;
     }
 }

@@ -108,25 +108,29 @@ public final class OpenApiValueFormats {
 
     private static boolean isDate(String text) {
         try {
-            return LocalDate.parse(text).toString().equals(text);
+            return text.length() == "2006-01-02".length()
+                    && LocalDate.parse(text).toString().equals(text);
         } catch (DateTimeException e) {
             return false;
         }
     }
 
-    private static boolean isDateTime(String text) {
+    public static boolean isDateTime(String text) {
         String[] parts = text.toLowerCase(Locale.ROOT).split("t", -1);
         return parts.length >= 2 && isDate(parts[0]) && TIME.matcher(parts[1]).find();
     }
 
     /**
-     * Returns whether the text is a MAC address of 6, 8 or 20 bytes, in groups of two or four hex
-     * digits.
+     * Returns whether the text is a MAC address of 6, 8 or 20 bytes, without separators or in
+     * groups of two or four hex digits.
      */
     private static boolean isMac(String text) {
         String hex = text.replaceAll("[:.-]", "");
         if (!hex.matches("[0-9a-fA-F]+") || !Set.of(12, 16, 40).contains(hex.length())) {
             return false;
+        }
+        if (hex.equals(text)) {
+            return true;
         }
         int group = text.contains(".") ? 4 : 2;
         String separator = text.substring(group, group + 1);

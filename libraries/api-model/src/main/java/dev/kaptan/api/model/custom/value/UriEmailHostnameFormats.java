@@ -2,15 +2,12 @@ package dev.kaptan.api.model.custom.value;
 
 import com.google.re2j.Pattern;
 
+import dev.kaptan.helpers.net.GoUrl;
+
 import java.nio.charset.StandardCharsets;
 
 /** Checks the URI, email and hostname formats as upstream's libraries do. */
 final class UriEmailHostnameFormats {
-
-    private static final Pattern BAD_ESCAPE = Pattern.compile("%([^0-9a-fA-F]|.[^0-9a-fA-F]|.?$)");
-    private static final Pattern SCHEME = Pattern.compile("^[a-zA-Z][a-zA-Z0-9+.-]*:");
-    private static final Pattern AUTHORITY =
-            Pattern.compile("^([^@\\s]*@)?(\\[[0-9a-fA-F:.%]+\\]|[^\\s\\[\\]:<>\"]*)(:\\d*)?$");
 
     private static final String ATOM = "[^\\s\\x00-\\x1f()<>\\[\\]:;@\\\\,.\"]+";
     private static final String ATOMS = ATOM + "(\\." + ATOM + ")*";
@@ -18,11 +15,11 @@ final class UriEmailHostnameFormats {
             "(" + ATOMS + "|\"([^\"\\\\]|\\\\.)+\")@(" + ATOMS + "|\\[[^\\]\\s]+\\])";
     private static final Pattern EMAIL =
             Pattern.compile(
-                    "^\\s*("
+                    "^[ \\t]*("
                             + MAILBOX
                             + "|(\"([^\"\\\\]|\\\\.)*\"|[^<>@,;:\"]*)\\s*<\\s*"
                             + MAILBOX
-                            + "\\s*>)\\s*$");
+                            + "\\s*>)[ \\t]*(\\([^()]*\\)[ \\t]*)*$");
 
     private static final String SIGN = "[a-zA-Z0-9\\p{S}\\p{L}]";
     private static final String INNER = "[a-zA-Z0-9\\p{S}\\p{L}-]{0,61}";
@@ -38,28 +35,7 @@ final class UriEmailHostnameFormats {
 
     /** Accepts a URI with a scheme or an absolute path, as in an HTTP request line. */
     static boolean isUri(String text) {
-        boolean control = text.chars().anyMatch(c -> c < ' ' || c == 0x7f);
-        if (text.isEmpty() || control) {
-            return false;
-        }
-        if (text.startsWith("/") || text.equals("*")) {
-            return isHierarchical(text);
-        }
-        if (!SCHEME.matcher(text).find()) {
-            return false;
-        }
-        String rest = text.substring(text.indexOf(':') + 1);
-        return !rest.startsWith("/") || isHierarchical(rest);
-    }
-
-    /** Escapes are checked only before the query. */
-    private static boolean isHierarchical(String text) {
-        return !BAD_ESCAPE.matcher(text.split("\\?", 2)[0]).find()
-                && (!text.startsWith("//") || hasAuthority(text));
-    }
-
-    private static boolean hasAuthority(String text) {
-        return AUTHORITY.matcher(text.substring(2).split("[/?]", 2)[0]).find();
+        return GoUrl.parseRequestUriOrNull(text) != null;
     }
 
     static boolean isEmail(String text) {
