@@ -120,3 +120,4 @@ since 1.37:
 - {kinds: *drivers, replace: '((?:opaque\.driver|results\[\d+]\.driver|^spec\.attacher) => Too long: may not be more than 63) bytes$', with: '$1 characters'}
 - {kinds: 'DeviceClass|ReplicationController', replace: '^(metadata\.name => .*: must be no more than 253) characters$', with: '$1 bytes'}
 - {kinds: RuntimeClass, replace: '^(handler => .*: must be no more than 63) characters$', with: '$1 bytes'}
+- {kinds: *devices, replace: '(firstAvailable\[\d+]\.deviceClassName => .*: must be no more than 253) characters$', with: '$1 bytes'}
