@@ -153,7 +153,8 @@ record SimulatedPodWorkersFactory(
                         new ResourceFieldResolver(() -> capacity),
                         host::readEnvFile),
                 pod -> Map.of(),
-                new ContainerSpecFactory(MEMORY, new SeccompProfileLoader(NO_PROFILES, true)),
+                new ContainerSpecFactory(
+                        MEMORY, new SeccompProfileLoader(NO_PROFILES, true, List.of())),
                 hooks,
                 killer,
                 events,
