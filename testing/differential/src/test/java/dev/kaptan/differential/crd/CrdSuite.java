@@ -41,7 +41,8 @@ interface CrdSuite {
                         new ApplySuite(),
                         new ResponseSuite(),
                         new TextSuite(),
-                        new WireSuite())
+                        new WireSuite(),
+                        new X509Suite())
                 .filter(suite -> suite.appliesTo(release))
                 .toList();
     }
