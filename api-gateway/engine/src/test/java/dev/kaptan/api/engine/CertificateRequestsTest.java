@@ -170,7 +170,7 @@ class CertificateRequestsTest {
         assertThat(
                         cluster.failure(call("PATCH", REQUESTS + "/r/approval", both).typed(typed))
                                 .getMessage())
-                .contains("Approved and Denied conditions are mutually exclusive");
+                .contains("must specify at most one of");
         assertThat(
                         cluster.failure(
                                         call(
