@@ -206,7 +206,10 @@ class PodCertificatesTest {
         KeyPair weak = generator.generateKeyPair();
         for (String stub : List.of("", "AAAA", stub(keys, TestServer.keys()), stub(weak, weak))) {
             assertThat(cluster.failure(create(request, "stubPKCS10Request", stub)))
-                    .hasMessageContaining(stub.isEmpty() ? "exactly one of (stubPKCS10Request)" : "is invalid: spec.stubPKCS10Request");
+                    .hasMessageContaining(
+                            stub.isEmpty()
+                                    ? "exactly one of (stubPKCS10Request)"
+                                    : "is invalid: spec.stubPKCS10Request");
         }
     }
 
