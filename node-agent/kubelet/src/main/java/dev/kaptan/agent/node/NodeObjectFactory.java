@@ -4,7 +4,6 @@ import dev.kaptan.agent.spec.KubeletRelease;
 import dev.kaptan.agent.spec.QuantityFormatter;
 import dev.kaptan.client.placement.DeclaredFeatures;
 import dev.kaptan.helpers.KaptanVersion;
-import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.Image;
 import dev.kaptan.runtime.RuntimeFeature;
 import dev.kaptan.runtime.RuntimeInfo;
@@ -40,7 +39,6 @@ final class NodeObjectFactory {
     private static final int FIRST_WITH_DECLARED_FEATURES = 36;
 
     private static final int FIRST_WITH_USER_NAMESPACE_FIELD = 37;
-    private static final boolean IN_USER_NAMESPACE = !UserNamespace.isInitial();
 
     /** The number of images in the Node status. Like upstream, only the largest are reported. */
     private static final int MAX_IMAGES = 50;
@@ -53,12 +51,14 @@ final class NodeObjectFactory {
 
     private final NodeSettings settings;
     private final IntSupplier serverMinor;
+    private final boolean inUserNamespace;
 
     /**
      * @param serverMinor the API server's minor version, which the node reports too, because a
      *     kubelet must not be newer
      */
-    NodeObjectFactory(NodeSettings settings, IntSupplier serverMinor) {
+    NodeObjectFactory(NodeSettings settings, IntSupplier serverMinor, boolean inUserNamespace) {
+        this.inUserNamespace = inUserNamespace;
         this.serverMinor = serverMinor;
         this.settings = settings;
     }
@@ -181,7 +181,7 @@ final class NodeObjectFactory {
                                                 KubeletRelease.LATEST_MINOR)))
                         .withKubeProxyVersion("");
         if (serverMinor.getAsInt() >= FIRST_WITH_USER_NAMESPACE_FIELD) {
-            info.withRunningInUserNamespace(IN_USER_NAMESPACE);
+            info.withRunningInUserNamespace(inUserNamespace);
         }
         RuntimeInfo runtime = observed.runtime();
         return runtime == null

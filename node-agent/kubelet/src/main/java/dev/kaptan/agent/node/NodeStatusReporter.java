@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.kaptan.client.cache.Informer;
 import dev.kaptan.client.connect.ServerRelease;
 import dev.kaptan.helpers.time.Backoff;
+import dev.kaptan.linux.UserNamespace;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.service.RootCause;
 
@@ -91,7 +92,9 @@ public final class NodeStatusReporter implements Runnable {
         this.informer = informer;
         this.collector = collector;
         this.settings = settings;
-        this.nodeFactory = new NodeObjectFactory(settings, new ServerRelease(client)::minor);
+        this.nodeFactory =
+                new NodeObjectFactory(
+                        settings, new ServerRelease(client)::minor, !UserNamespace.isInitial());
         this.leaseRenewer = new NodeLeaseRenewer(client, clock);
         this.deviceCapacity = deviceCapacity;
         this.events = events;

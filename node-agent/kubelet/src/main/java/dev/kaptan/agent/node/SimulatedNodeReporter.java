@@ -36,7 +36,7 @@ public final class SimulatedNodeReporter {
         this.client = client;
         this.name = settings.name();
         this.clock = clock;
-        factory = new NodeObjectFactory(settings, new ServerRelease(client)::minor);
+        factory = new NodeObjectFactory(settings, new ServerRelease(client)::minor, false);
         lease = new NodeLeaseRenewer(client, clock);
         observed =
                 new ObservedNode(

@@ -63,7 +63,8 @@ class NodeObjectFactoryTest {
                         110,
                         nodesOnEngine,
                         NodeReservation.NONE),
-                () -> 37);
+                () -> 37,
+                false);
     }
 
     /** Every write notifies all watchers of Nodes. */
@@ -90,7 +91,8 @@ class NodeObjectFactoryTest {
                                 110,
                                 1,
                                 NodeReservation.NONE),
-                        () -> 37);
+                        () -> 37,
+                        false);
         var others = Map.of("example.com/rack", "7");
         var output = apart.annotations(others);
         assertThat(output)
@@ -115,7 +117,9 @@ class NodeObjectFactoryTest {
                         2,
                         reservation);
 
-        var status = new NodeObjectFactory(settings, () -> 37).status(facts(null), List.of(), NOW);
+        var status =
+                new NodeObjectFactory(settings, () -> 37, false)
+                        .status(facts(null), List.of(), NOW);
 
         assertThat(status.getCapacity()).containsEntry("memory", new Quantity("3Gi"));
         assertThat(status.getAllocatable()).containsEntry("memory", new Quantity("1052Mi"));
