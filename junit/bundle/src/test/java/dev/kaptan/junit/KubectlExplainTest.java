@@ -20,7 +20,7 @@ class KubectlExplainTest {
                     .contains(
                             "GROUP:      apps",
                             "KIND:       Deployment",
-                            "  spec\t<DeploymentSpec>",
+                            "  spec\t<DeploymentSpec> -required-",
                             "    template\t<PodTemplateSpec> -required-",
                             "        ephemeralContainers\t<[]EphemeralContainer>",
                             "              tcpSocket\t<TCPSocketAction>",
