@@ -79,7 +79,10 @@ record AdmissionChainFactory(
                         new NamespaceLifecycle(resources, config.clock()),
                         new LimitRanger(resources),
                         new ServiceAccountAdmission(resources, config.random()),
-                        new NodeRestriction(resources, authorizer),
+                        new NodeRestriction(
+                                resources,
+                                authorizer,
+                                config.security().serviceAccounts().issuer()),
                         new TaintNodesByCondition(),
                         new PodSecurityAdmission(
                                 resources, config.features().admission().podSecurity()),

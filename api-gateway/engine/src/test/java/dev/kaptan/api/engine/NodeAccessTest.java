@@ -315,12 +315,38 @@ class NodeAccessTest {
                         null);
         try {
             new NodeRestriction(
-                            registry.current(), (who, what) -> new Authorizer.Decision.Allowed(""))
+                            registry.current(),
+                            (who, what) -> new Authorizer.Decision.Allowed(""),
+                            "issuer")
                     .validate(request);
             return "allowed";
         } catch (ApiException e) {
             return e.getMessage();
         }
+    }
+
+    @Test
+    void kubeletsGetTheTokenThatEveryPodMounts() {
+        var namespace = "/api/v1/namespaces/default/";
+        cluster.post(namespace + "serviceaccounts", "{\"metadata\": {\"name\": \"usual\"}}");
+        var pod =
+                cluster.post(
+                        namespace + "pods",
+                        """
+                        {"metadata": {"name": "usual"}, "spec": {"nodeName": "n1", "serviceAccountName": "usual",
+                          "containers": [{"name": "c", "image": "i"}]}}
+                        """);
+        var request =
+                """
+                {"spec": {"boundObjectRef": {"apiVersion": "v1", "kind": "Pod", "name": "usual", "uid": %s}}}
+                """
+                        .formatted(pod.at("/metadata/uid"));
+
+        var response =
+                cluster.send(
+                        call("POST", namespace + "serviceaccounts/usual/token", request).as(N1));
+
+        assertThat(TestServer.code(response)).isEqualTo(201);
     }
 
     @Test

@@ -32,8 +32,8 @@ public final class NodeRestriction implements ValidatingAdmissionPlugin {
     private final ServedResources resources;
     private final TokenAudienceRestriction audiences;
 
-    public NodeRestriction(ServedResources resources, Authorizer authorizer) {
-        this.audiences = new TokenAudienceRestriction(resources, authorizer);
+    public NodeRestriction(ServedResources resources, Authorizer authorizer, String issuer) {
+        this.audiences = new TokenAudienceRestriction(resources, authorizer, issuer);
         this.resources = resources;
     }
 

@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 /**
  * The part of {@link NodeRestriction} that lets a kubelet request a token only for an audience that
  * the Pod's volumes or their CSI drivers name, or for which it has a permission (KEP-4412).
+ *
+ * @param issuer the audience that a request without one has got before admission
  */
-record TokenAudienceRestriction(ServedResources resources, Authorizer authorizer) {
+record TokenAudienceRestriction(ServedResources resources, Authorizer authorizer, String issuer) {
 
     void validate(AdmissionAttributes request, ObjectNode pod) {
         List<String> audiences =
@@ -27,9 +29,10 @@ record TokenAudienceRestriction(ServedResources resources, Authorizer authorizer
         if (audiences.size() > 1) {
             throw request.forbidden("node may only request 0 or 1 audiences");
         }
-        String audience = audiences.isEmpty() ? "" : audiences.getFirst();
+        String audience = audiences.isEmpty() ? issuer : audiences.getFirst();
         if (tokens(request.namespace(), pod)
-                        .noneMatch(token -> Json.text(token, "audience").equals(audience))
+                        .map(token -> Json.text(token, "audience"))
+                        .noneMatch(named -> audience.equals(named.isEmpty() ? issuer : named))
                 && !isPermitted(request, audience)) {
             throw request.forbidden(
                     "%s is not authorized to request tokens for audience \"%s\""
