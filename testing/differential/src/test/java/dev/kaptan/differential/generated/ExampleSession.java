@@ -141,7 +141,7 @@ public final class ExampleSession {
                         i,
                         cells.get(i)
                                 .asString()
-                                .replaceAll("\\b(\\d+[ydhms]){1,2}\\b(?=$| ago)", "<age>")
+                                .replaceAll("(?<![\\w-])(\\d+[ydhms]){1,2}(?=$| ago)", "<age>")
                                 .replaceAll(":3[012]\\d{3}/", ":<port>/"));
             }
         }
