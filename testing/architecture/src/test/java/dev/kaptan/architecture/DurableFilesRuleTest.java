@@ -95,7 +95,7 @@ class DurableFilesRuleTest {
                     entry("NodeImageBuilder", REWRITTEN),
                     entry("NodeWrappers", REWRITTEN),
                     entry("RegistryHostsWriter", REWRITTEN),
-                    entry("DirectoryCopier", STAGED),
+                    entry("DetachedTree", SCRATCH),
                     entry("LayerUnpacker", STAGED),
                     entry("ReleaseArchiveFetcher", STAGED));
 

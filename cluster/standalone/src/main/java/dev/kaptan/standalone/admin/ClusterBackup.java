@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 
 /** Writes a backup, consistent at one revision, to a file, and prints its summary. */
 public record ClusterBackup(Path file, BackupKeys keys) {
@@ -89,13 +88,12 @@ public record ClusterBackup(Path file, BackupKeys keys) {
             var summary = store.writeTo(archive.state());
             var sealed = sealing.get();
             if (summary.kaptanFormat()) {
-                var needed = BackupEncryptionKeys.of(new BackupFile(archive.state()).read().view());
                 if (sealed == null) {
                     DurableFiles.rename(archive.state(), file);
                 } else {
                     pack(archive, sealed);
                 }
-                print(summary, sealed, needed, dataDirectory);
+                print(summary, sealed, dataDirectory);
                 return;
             }
             var keyFile = sealed == null ? null : keyFileOf(file);
@@ -143,11 +141,7 @@ public record ClusterBackup(Path file, BackupKeys keys) {
                                     System.err::println);
             var sealed = sealing.get();
             pack(archive, sealed);
-            print(
-                    summary,
-                    sealed,
-                    BackupEncryptionKeys.of(new BackupFile(archive.state()).read().view()),
-                    dataDirectory);
+            print(summary, sealed, dataDirectory);
             if (withVolumes) {
                 System.out.printf(
                         "It includes the volumes of this host, unencrypted: %d.%n",
@@ -165,11 +159,9 @@ public record ClusterBackup(Path file, BackupKeys keys) {
     }
 
     private void print(
-            BackupFile.Summary summary,
-            @Nullable SealedKeys sealed,
-            Set<String> needed,
-            @Nullable Path dataDirectory)
+            BackupFile.Summary summary, @Nullable SealedKeys sealed, @Nullable Path dataDirectory)
             throws IOException {
+        var needed = BackupEncryptionKeys.of(summary.store().view());
         System.out.printf(
                 "Backup of %d keys at revision %d in %s (%d bytes), verified.%n",
                 summary.keys(), summary.revision(), file, Files.size(file));

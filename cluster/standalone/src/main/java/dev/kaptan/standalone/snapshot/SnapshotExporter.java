@@ -74,14 +74,14 @@ public record SnapshotExporter(
         var cipher = created == null ? StoredValueCipher.NONE : created.cipher();
         try (var archive = BackupArchive.in(dataDirectory)) {
             var directory = archive.directory();
-            new SnapshotWriter(dataDirectory)
-                    .write(directory, store, withVolumes, System.err::println);
+            var summary =
+                    new SnapshotWriter(dataDirectory)
+                            .write(directory, store, withVolumes, System.err::println);
             var manifest =
                     Objects.requireNonNull(
                             SavedCluster.readManifest(directory.resolve(SnapshotManifest.FILE)));
             var references = new TreeSet<String>();
-            var exported =
-                    convert(new BackupFile(archive.state()).read(), manifest, cipher, references);
+            var exported = convert(summary.store(), manifest, cipher, references);
             try (var out = new BufferedOutputStream(Files.newOutputStream(archive.state()))) {
                 BackupFile.write(StoreSnapshot.of(exported), out);
             }

@@ -104,10 +104,13 @@ public record StoreSnapshotRepository(Path dataDirectory) {
             var summary =
                     new SnapshotWriter(dataDirectory)
                             .write(unfinished, store, withVolumes, warnings);
+            if (!VolumeData.isEmpty(unfinished)) {
+                VolumeData.sync(unfinished);
+            }
             // Copy the encryption keys after the backup, so that they include any key added
             // meanwhile.
             if (Files.exists(keys().path())) {
-                DurableFiles.write(unfinished.resolve(KEYS), keysFor(unfinished.resolve(STATE)));
+                DurableFiles.write(unfinished.resolve(KEYS), keysFor(summary.store()));
             }
             if (Files.exists(previous) && !previous.equals(replaced(name))) {
                 remove(replaced(name));
@@ -127,9 +130,9 @@ public record StoreSnapshotRepository(Path dataDirectory) {
     }
 
     /** An older copy of the keys would make a snapshot that a later rotation leaves unreadable. */
-    private String keysFor(Path state) throws IOException {
+    private String keysFor(MvccStore saved) throws IOException {
         var text = keys().text();
-        var missing = BackupEncryptionKeys.of(new BackupFile(state).read().view());
+        var missing = BackupEncryptionKeys.of(saved.view());
         missing.removeAll(EncryptionConfigEditor.keyNamesIn(text));
         if (!missing.isEmpty()) {
             throw new UserException(

@@ -3,26 +3,24 @@ package dev.kaptan.agent.copy;
 import dev.kaptan.agent.tree.FileStat;
 import dev.kaptan.linux.NativeFileDescriptor;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Copies of files that were made while their users kept running. A later, consistent copy takes
- * over those whose source has not changed, so that the users are paused only for the rest. Not
- * thread-safe.
+ * Decides which files are copied while their users keep running, so that those are paused only for
+ * the rest. Not thread-safe.
  *
- * <p>A file counts as unchanged if its inode has the same ctime and size. A write through a shared
- * mapping updates the ctime only if the page is clean, so the file system is synced first, and only
- * files that had not changed for a while before that are copied.
+ * <p>Such a copy is used if its source still has the same name, inode, ctime and size. That proves
+ * something only if the next change gives another ctime. So the ctime must be older than the
+ * granularity of the timestamps, and the file system must have been synced since: a write through a
+ * shared mapping updates the ctime only if the page is clean.
  */
 public final class Precopy {
 
@@ -30,59 +28,74 @@ public final class Precopy {
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs", "btrfs");
 
     /** More than the granularity of any of their timestamps, which is at most a second. */
-    private static final Duration MIN_AGE = Duration.ofSeconds(2);
+    static final Duration MIN_AGE = Duration.ofSeconds(2);
 
-    /** Bounds the memory for the copies' paths, in characters. Further files are copied later. */
-    private static final long MAX_PATH_CHARACTERS = 8 << 20;
+    /** The later ones copy what has changed, or has become old enough, during the earlier. */
+    private static final int MAX_PASSES = 3;
 
-    private static final int ENTRY_OVERHEAD_CHARACTERS = 150;
-
-    private final Map<FileStat, Path> copies = new HashMap<>();
-    private final FileTime changedBefore;
-    private long pathCharacters;
-
-    Precopy(Instant changedBefore) {
-        this.changedBefore = FileTime.from(changedBefore);
+    /** Calls {@link DirectoryCopier#precopy} once for each directory. */
+    public interface Pass {
+        void run(Precopy precopy) throws IOException;
     }
 
-    /** Returns a precopy without any file. */
-    public static Precopy none() {
-        return new Precopy(Instant.MIN);
+    private final InstantSource clock;
+
+    /** For each device, what {@link #changedBefore} was at its last sync. */
+    private final Map<Long, Instant> synced = new HashMap<>();
+
+    private long freeBytes;
+    private Instant changedBefore = Instant.MIN;
+    private boolean advanced;
+
+    /** Uses at most a quarter of the heap, at about 60 bytes for each file. */
+    public Precopy() {
+        this(InstantSource.system(), Runtime.getRuntime().maxMemory() / 4);
     }
 
-    /** Syncs the file system of a directory, and returns a precopy that accepts its older files. */
-    public static Precopy begin(Path directory) throws IOException {
-        if (!isSupported(directory)) {
-            return none();
-        }
-        var precopy = new Precopy(Instant.now().minus(MIN_AGE));
-        try (var opened = NativeFileDescriptor.read(directory)) {
-            opened.sync();
-        }
-        return precopy;
+    Precopy(InstantSource clock, long maxBytes) {
+        this.clock = clock;
+        freeBytes = maxBytes;
+    }
+
+    /** Repeats a pass until it finds nothing to copy, a few times at most. */
+    public void run(Pass pass) throws IOException {
+        int passes = 0;
+        do {
+            advanced = false;
+            changedBefore = clock.instant().minus(MIN_AGE);
+            pass.run(this);
+        } while (advanced && ++passes < MAX_PASSES);
     }
 
     static boolean isSupported(Path directory) throws IOException {
         return FILE_SYSTEMS.contains(Files.getFileStore(directory).type());
     }
 
-    /** Returns whether a regular file is worth copying now. */
-    boolean accepts(FileStat file) {
-        return file.changed().compareTo(changedBefore) < 0
-                && pathCharacters < MAX_PATH_CHARACTERS
-                && !copies.containsKey(file);
-    }
-
     /**
-     * @param source as it was before the copy began
+     * Returns whether a file can be copied now.
+     *
+     * @param directory is on the file's device
      */
-    void add(FileStat source, Path copy) {
-        pathCharacters += ENTRY_OVERHEAD_CHARACTERS + copy.toString().length();
-        copies.put(source, copy);
+    boolean admits(FileStat file, NativeFileDescriptor directory) throws IOException {
+        var changed = file.changed().toInstant();
+        if (!changed.isBefore(changedBefore)) {
+            return false;
+        }
+        if (!changed.isBefore(synced.getOrDefault(file.key().device(), Instant.MIN))) {
+            directory.sync();
+            synced.put(file.key().device(), changedBefore);
+        }
+        return true;
     }
 
-    /** Hands over the copy of this version of a file, or returns null if there is none. */
-    @Nullable Path take(FileStat source) {
-        return copies.remove(source);
+    /** Notes that this pass has copied a file. */
+    void advance() {
+        advanced = true;
+    }
+
+    /** Returns whether that much more heap may be used to remember what has been copied. */
+    boolean reserve(int bytes) {
+        freeBytes -= bytes;
+        return freeBytes >= 0;
     }
 }

@@ -1,10 +1,16 @@
 package dev.kaptan.agent.tree;
 
+import dev.kaptan.linux.DirectoryEntry;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 
@@ -47,6 +53,40 @@ public record FileStat(
         return of(Files.readAttributes(path, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS));
     }
 
+    /** Like {@link #ofLink}, at a fraction of its cost. Returns null if there is no such entry. */
+    public static @Nullable FileStat of(DirectoryEntry entry) throws IOException {
+        var statx = entry.status();
+        return statx == null
+                ? null
+                : new FileStat(
+                        new InodeKey(
+                                device(statx.getInt(136), statx.getInt(140)), statx.getLong(32)),
+                        statx.getInt(16),
+                        statx.getChar(28),
+                        statx.getInt(20),
+                        statx.getInt(24),
+                        time(statx, 112),
+                        statx.getLong(40),
+                        time(statx, 96));
+    }
+
+    /** As makedev(3). */
+    private static long device(long major, long minor) {
+        return (major & 0xfff) << 8
+                | (major & ~0xfff) << 32
+                | (minor & 0xff)
+                | (minor & ~0xff) << 12;
+    }
+
+    private static FileTime time(ByteBuffer statx, int offset) {
+        long seconds =
+                Math.clamp(
+                        statx.getLong(offset),
+                        Instant.MIN.getEpochSecond(),
+                        Instant.MAX.getEpochSecond());
+        return FileTime.from(Instant.ofEpochSecond(seconds, statx.getInt(offset + Long.BYTES)));
+    }
+
     private static FileStat of(Map<String, Object> all) {
         return new FileStat(
                 new InodeKey(number(all, "dev"), number(all, "ino")),
@@ -73,17 +113,5 @@ public record FileStat(
 
     public boolean isLink() {
         return (mode & TYPE) == LINK;
-    }
-
-    /**
-     * Applies this owner and group to another file. The kernel then clears that file's setuid and
-     * setgid bits.
-     *
-     * @param other a file of this type, or the path of its descriptor, which is a link to follow
-     */
-    public void copyOwnerTo(Path other) throws IOException {
-        var options = isLink() ? new LinkOption[] {LinkOption.NOFOLLOW_LINKS} : new LinkOption[0];
-        Files.setAttribute(other, "unix:uid", owner, options);
-        Files.setAttribute(other, "unix:gid", group, options);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kaptan.agent.tree;
 
+import dev.kaptan.linux.DirectoryEntry;
+import dev.kaptan.linux.FileName;
 import dev.kaptan.linux.NativeFileDescriptor;
 
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,17 @@ public final class TreeWalk implements AutoCloseable {
 
     /** Returns the next entry of the current directory, or null after the last. */
     public @Nullable Path next() throws IOException {
+        var name = nextName();
+        return name == null ? null : directory().resolve(name);
+    }
+
+    /** Like {@link #next}, for calls that are relative to the directory's descriptor. */
+    public @Nullable DirectoryEntry nextEntry() throws IOException {
+        var name = nextName();
+        return name == null ? null : descriptor().entry(FileName.of(name));
+    }
+
+    private @Nullable Path nextName() throws IOException {
         var level = levels.getLast();
         var name = level.names.poll();
         if (name == null) {
@@ -100,7 +113,7 @@ public final class TreeWalk implements AutoCloseable {
         } else {
             remembered--;
         }
-        return name == null ? null : directory().resolve(name);
+        return name;
     }
 
     /** Returns to the parent of the current directory. */
@@ -111,9 +124,8 @@ public final class TreeWalk implements AutoCloseable {
         try {
             var parent = levels.peekLast();
             if (parent != null && parent.directory == null) {
-                parent.directory = NativeFileDescriptor.openPath(up);
-                if (parent.directory == null
-                        || !FileStat.of(directory()).key().equals(parent.stat.key())) {
+                parent.directory = NativeFileDescriptor.read(up);
+                if (!FileStat.of(directory()).key().equals(parent.stat.key())) {
                     throw new IOException("a directory was moved during the copy");
                 }
             }
@@ -124,7 +136,12 @@ public final class TreeWalk implements AutoCloseable {
 
     /** Returns the current directory, as a path through its file descriptor. */
     public Path directory() {
-        return Objects.requireNonNull(levels.getLast().directory).path();
+        return descriptor().path();
+    }
+
+    /** Returns the current directory, which the walk closes. */
+    public NativeFileDescriptor descriptor() {
+        return Objects.requireNonNull(levels.getLast().directory);
     }
 
     public FileStat stat() {

@@ -22,8 +22,6 @@ public final class VolumeDirectoryStore {
     /** The directory for incomplete copies. Its name cannot collide with a volume name. */
     private static final String UNFINISHED = ".unfinished";
 
-    private static final String SCRATCH = ".scratch";
-
     private final Path root;
 
     /** Has the directories from before the root was chosen. */
@@ -70,19 +68,7 @@ public final class VolumeDirectoryStore {
     public Path beginStaging(String name) throws IOException {
         discardStaging(name);
         PrivateDirectories.create(root);
-        Files.createDirectories(root.resolve(SCRATCH));
         return Files.createDirectories(root.resolve(UNFINISHED)).resolve(name);
-    }
-
-    /**
-     * Returns a temporary path beside the staged directory, which {@link #discardScratch} removes.
-     */
-    public Path scratch(String name) {
-        return root.resolve(SCRATCH).resolve(requireValidName(name));
-    }
-
-    public void discardScratch(String name) throws IOException {
-        SafeTreeRemover.remove(root.resolve(SCRATCH), requireValidName(name));
     }
 
     /** Atomically moves the staged directory to its final name. */
@@ -91,9 +77,8 @@ public final class VolumeDirectoryStore {
                 root.resolve(UNFINISHED).resolve(requireValidName(name)), root.resolve(name));
     }
 
-    /** Removes an unfinished staged directory, and its scratch directory. */
+    /** Removes an unfinished staged directory. */
     public void discardStaging(String name) throws IOException {
-        discardScratch(name);
         SafeTreeRemover.remove(root.resolve(UNFINISHED), requireValidName(name));
     }
 

@@ -12,13 +12,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,10 +34,10 @@ class DirectoryCopierTest {
     }
 
     private void copy() throws IOException {
-        DirectoryCopier.copyWithoutSync(source, target, Precopy.none(), () -> {});
+        new DirectoryCopier(target, () -> {}).copy(source);
     }
 
-    private static String shell(Path where, String command) throws Exception {
+    static String shell(Path where, String command) throws Exception {
         var process =
                 new ProcessBuilder("sh", "-ec", command)
                         .directory(where.toFile())
@@ -51,7 +49,7 @@ class DirectoryCopierTest {
     }
 
     /** Lists a tree with {@code find}; file names need not be valid text. */
-    private static String listing(Path tree) throws Exception {
+    static String listing(Path tree) throws Exception {
         return shell(tree, "find . -printf '%P|%y|%m|%U|%G|%n|%l|%T@\\n' | LC_ALL=C sort | od -c");
     }
 
@@ -84,47 +82,6 @@ class DirectoryCopierTest {
                 .isEqualTo(shell(source, print));
     }
 
-    /**
-     * Each change keeps the size and the modification time, as a hostile or unlucky writer's does.
-     */
-    @Test
-    void aPrecopySuppliesOnlyTheFilesThatHaveNotChanged() throws Exception {
-
-        shell(
-                source,
-                "mkdir a b; for f in same written mapped mode replaced a/x b/x; do echo $f >$f;"
-                        + " done; ln same link");
-        try (var channel =
-                FileChannel.open(
-                        source.resolve("mapped"),
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE)) {
-            var mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, 1).put(0, (byte) '1');
-            shell(source, "sleep 0.1; sync -f .");
-            var precopy = new Precopy(Instant.now());
-            var early = directory.resolve("early");
-            DirectoryCopier.precopy(source, early, precopy, () -> {});
-            var reused = Long.valueOf(shell(early, "stat -c %i $(grep -lx a/x *)"));
-
-            if (Precopy.isSupported(source)) {
-                mapping.put(0, (byte) '2');
-            }
-            shell(
-                    source,
-                    """
-                    cp -a . ../before
-                    echo WRITTEN 1<>written; touch -r ../before/written written; chmod 600 mode
-                    rm replaced; echo REPLACED >replaced; touch -r ../before/replaced replaced
-                    mv a c; mv b a; echo new >new
-                    """);
-            DirectoryCopier.copyWithoutSync(source, target, precopy, () -> {});
-
-            shell(directory, "rm -r early; diff -r source target");
-            assertThat(listing(target)).isEqualTo(listing(source));
-            assertThat(Files.getAttribute(target.resolve("c/x"), "unix:ino")).isEqualTo(reused);
-        }
-    }
-
     @Test
     void preservesContentsAndMetadata() throws Exception {
         shell(
@@ -132,7 +89,7 @@ class DirectoryCopierTest {
                 """
                 mkdir -p a/b closed; echo one > a/one; echo two > a/b/two
                 ln a/one a/b/other-name; ln -s ../../outside link; ln -s nowhere a/dangling
-                touch empty "$(printf 'caf\\351')" 'new
+                touch empty "$(printf 'caf\\351')" "$(printf 'a+\\303\\251%%41')" 'new
                 line'
                 chmod 4755 a/one; chmod 1777 a/b; chmod 500 closed
                 """);

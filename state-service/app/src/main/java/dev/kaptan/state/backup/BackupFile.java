@@ -5,6 +5,8 @@ import dev.kaptan.state.mvcc.MvccStore;
 import dev.kaptan.state.mvcc.SnapshotReader;
 import dev.kaptan.state.mvcc.StoreSnapshot;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /**
  * A backup file in the format that etcd's Maintenance.Snapshot call streams here: a store snapshot,
@@ -48,11 +51,29 @@ public record BackupFile(Path path) {
     /**
      * A summary of a backup's contents.
      *
-     * @param kaptanFormat false for a snapshot of upstream etcd, for which only the checksum can be
+     * @param content null for a snapshot of upstream etcd, for which only the checksum can be
      *     verified
-     * @param revision the store revision at backup time, or 0 for an etcd snapshot
      */
-    public record Summary(long bytes, boolean kaptanFormat, long revision, int keys) {}
+    public record Summary(long bytes, @Nullable MvccStore content) {
+
+        public boolean kaptanFormat() {
+            return content != null;
+        }
+
+        /** Returns the store of a backup in Kaptan's format. */
+        public MvccStore store() {
+            return Objects.requireNonNull(content, "a snapshot of etcd cannot be read");
+        }
+
+        /** Returns the store revision at backup time, or 0 for an etcd snapshot. */
+        public long revision() {
+            return content == null ? 0 : content.revision();
+        }
+
+        public int keys() {
+            return content == null ? 0 : content.view().keyCount();
+        }
+    }
 
     /**
      * Reads and verifies the whole file.
@@ -61,12 +82,7 @@ public record BackupFile(Path path) {
      */
     public Summary verify() throws IOException {
         verifyHash();
-        long bytes = Files.size(path);
-        if (!isKaptanFormat()) {
-            return new Summary(bytes, false, 0, 0);
-        }
-        var store = parse();
-        return new Summary(bytes, true, store.revision(), store.view().keyCount());
+        return new Summary(Files.size(path), isKaptanFormat() ? parse() : null);
     }
 
     /**

@@ -79,7 +79,7 @@ class StoreBackupTest {
                 // Each write created one key, starting at revision 2.
                 assertThat(summary.keys()).isEqualTo((int) summary.revision() - 1);
                 assertThat(summary.keys()).isGreaterThanOrEqualTo(500);
-                assertThat(new BackupFile(file).verify()).isEqualTo(summary);
+                assertThat(new BackupFile(file).read().revision()).isEqualTo(summary.revision());
             }
             stop.set(true);
         }

@@ -71,7 +71,10 @@ class RestoredClusterStateTest {
         var backup = backupOf(filled());
 
         assertThat(backup.verify())
-                .isEqualTo(new BackupFile.Summary(Files.size(backup.path()), true, 22, 9));
+                .returns(Files.size(backup.path()), BackupFile.Summary::bytes)
+                .returns(true, BackupFile.Summary::kaptanFormat)
+                .returns(22L, BackupFile.Summary::revision)
+                .returns(9, BackupFile.Summary::keys);
         assertThat(Files.size(backup.path()) % 512).isEqualTo(32);
     }
 

@@ -14,8 +14,8 @@ import dev.kaptan.standalone.datadir.DiskReserve;
 import dev.kaptan.standalone.platform.Platform;
 import dev.kaptan.state.restore.AtomicDirectoryReplacer;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.commons.io.function.IOBiConsumer;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -25,8 +25,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,16 +41,12 @@ import java.util.function.Function;
  */
 public record VolumeData(Path dataDirectory) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(VolumeData.class);
-
     static final String NODES = "nodes";
     static final String VOLUMES = "volumes";
     private static final List<String> KINDS = List.of(VOLUMES, "snapshots", EmptyDirs.KIND);
 
     /** The directory, relative to the data directory, in which a load collects what it replaces. */
     public static final String REPLACED = "snapshots/.replaced";
-
-    private static final String PRECOPY = "precopy";
 
     /** Other state that is saved at the same moment as the volumes. */
     public interface Moment {
@@ -148,7 +146,7 @@ public record VolumeData(Path dataDirectory) {
 
     /**
      * Copies all volumes as they are at one moment. The Pods that use them are paused only while
-     * the files that have changed recently are copied.
+     * the files that have changed recently are copied. A copy that is kept needs {@link #sync}.
      */
     public void copyTo(Path target, Moment moment) throws IOException {
         var run = Files.createDirectories(new DataDirectoryLayout(dataDirectory).run());
@@ -165,9 +163,6 @@ public record VolumeData(Path dataDirectory) {
                 }
                 SafeTreeRemover.remove(target, NODES);
             }
-            if (!isEmpty(target)) {
-                sync(target);
-            }
         } catch (IOException e) {
             throw new IOException(
                     "cannot copy the volumes (%s): --without-volumes saves only the objects"
@@ -182,77 +177,78 @@ public record VolumeData(Path dataDirectory) {
     private boolean copyPaused(Path target, Moment moment) throws IOException {
         markSaved(target);
         var users = users();
-        try {
-            var precopy =
-                    users.running().isEmpty() ? Precopy.none() : precopy(target.resolve(PRECOPY));
-            return copyPaused(target, moment, users, precopy);
-        } finally {
-            SafeTreeRemover.remove(target, PRECOPY);
+        var copiers = new HashMap<String, DirectoryCopier>();
+        Function<String, DirectoryCopier> copierOf =
+                path -> copiers.computeIfAbsent(path, _ -> copier(target.resolve(path)));
+        if (!users.running().isEmpty()) {
+            new Precopy()
+                    .run(precopy ->
+                            forEach(
+                                    directories(dataDirectory),
+                                    (path, source) ->
+                                            copierOf.apply(path).precopy(source, precopy)));
         }
+        var captured = capture(moment, users, copierOf);
+        if (captured == null) {
+            return false;
+        }
+        for (var each : copiers.entrySet()) {
+            if (captured.contains(each.getKey())) {
+                each.getValue().finish();
+            } else {
+                remove(target.resolve(each.getKey()));
+            }
+        }
+        return true;
     }
 
-    /** Copies what it can while the Pods run. */
-    private Precopy precopy(Path into) throws IOException {
-        var precopy = Precopy.begin(dataDirectory);
-        try {
-            copyAll(
-                    directories(dataDirectory),
-                    into::resolve,
-                    (from, to) -> DirectoryCopier.precopy(from, to, precopy, this::requireSpace));
-        } catch (IOException e) {
-            LOG.debug("The volumes change too fast to be copied early", e);
-        }
-        return precopy;
-    }
-
-    private boolean copyPaused(Path target, Moment moment, VolumeUsers users, Precopy precopy)
+    /** Returns the paths of the volumes, or null if they are not all of one moment. */
+    private @Nullable Set<String> capture(
+            Moment moment, VolumeUsers users, Function<String, DirectoryCopier> copierOf)
             throws IOException {
         try (var pause = pauser().current().pause(users::podUids)) {
             if (!pause.isComplete()) {
-                return false;
+                return null;
             }
             var directories = directories(dataDirectory);
             moment.begin();
-            copyAll(directories, target::resolve, precopy);
+            boolean complete =
+                    forEach(directories, (path, source) -> copierOf.apply(path).capture(source));
             // A container may have started, or the lease may have expired.
             boolean frozen = pause.isUnbroken();
             moment.end();
             // The agents go on creating and deleting volumes.
-            return frozen && directories.equals(directories(dataDirectory));
+            return complete && frozen && directories.equals(directories(dataDirectory))
+                    ? directories.keySet()
+                    : null;
         }
     }
 
-    private interface Copier {
-        void copy(Path source, Path target) throws IOException;
+    private DirectoryCopier copier(Path target) {
+        return new DirectoryCopier(target, this::requireSpace);
     }
 
-    private void copyAll(
-            Map<String, Path> directories, Function<String, Path> targets, Precopy precopy)
+    private void copyAll(Map<String, Path> directories, Function<String, Path> targets)
             throws IOException {
-        copyAll(
-                directories,
-                targets,
-                (source, target) ->
-                        DirectoryCopier.copyWithoutSync(
-                                source, target, precopy, this::requireSpace));
+        forEach(directories, (path, source) -> copier(targets.apply(path)).copy(source));
     }
 
-    private static void copyAll(
-            Map<String, Path> directories, Function<String, Path> targets, Copier copier)
+    /** Returns false if a volume has been deleted meanwhile. */
+    private static boolean forEach(Map<String, Path> directories, IOBiConsumer<String, Path> step)
             throws IOException {
+        boolean complete = true;
         for (var each : directories.entrySet()) {
             var source = each.getValue();
-            var target = targets.apply(each.getKey());
-            createPrivate(target.resolveSibling(""));
             try {
-                copier.copy(source, target);
+                step.accept(each.getKey(), source);
             } catch (IOException e) {
-                // A volume may be deleted during the copy.
                 if (Files.exists(source)) {
                     throw new IOException(source.getFileName() + ": " + FileErrors.message(e), e);
                 }
+                complete = false;
             }
         }
+        return complete;
     }
 
     private void requireSpace() throws IOException {
@@ -278,7 +274,8 @@ public record VolumeData(Path dataDirectory) {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    private static void sync(Path directory) throws IOException {
+    /** Writes the copies in a directory to disk. */
+    public static void sync(Path directory) throws IOException {
         try (var opened = NativeFileDescriptor.read(directory)) {
             opened.sync();
         }
@@ -312,8 +309,7 @@ public record VolumeData(Path dataDirectory) {
             Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rwx------"));
             copyAll(
                     directories.subMap(name + "/", name + "0"),
-                    path -> staged.resolve(Path.of(path).getFileName()),
-                    Precopy.none());
+                    path -> staged.resolve(Path.of(path).getFileName()));
         }
         sync(dataDirectory);
         users().remove();
@@ -322,7 +318,7 @@ public record VolumeData(Path dataDirectory) {
 
     /** Copies directories that no container uses, by their paths below a target, and syncs them. */
     public void copy(Map<String, Path> directories, Path target) throws IOException {
-        copyAll(directories, target::resolve, Precopy.none());
+        copyAll(directories, target::resolve);
         sync(target);
     }
 }
