@@ -1,8 +1,9 @@
 package dev.kaptan.client.cache;
 
+import dev.kaptan.client.connect.StreamedResponse;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.http.HttpResponse;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +17,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Sends an informer's list and watch requests, using the client's connection and credentials. */
 final class ListWatch<T extends HasMetadata> {
     private static final int PAGE_SIZE = 1000;
-    private static final long HEADER_TIMEOUT_SECONDS = 30;
 
     /** An idle watch gets a bookmark every minute, so one that gets nothing has lost its server. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(90);
@@ -115,43 +112,12 @@ final class ListWatch<T extends HasMetadata> {
 
     private InputStream request(String target, String accept)
             throws IOException, InterruptedException {
-        return new ReadTimeoutInputStream(
-                bodyOrThrow(handshake.send(() -> send(target, accept))), READ_TIMEOUT);
-    }
-
-    private HttpResponse<InputStream> send(String target, String accept)
-            throws IOException, InterruptedException {
-        var http = client.getHttpClient();
-        var request =
-                http.newHttpRequestBuilder()
-                        .uri(client.getMasterUrl().toString().replaceAll("/+$", "") + target)
-                        .setHeader("Accept", accept)
-                        .forStreaming()
-                        .build();
-        var pending = http.sendAsync(request, InputStream.class);
-        try {
-            return pending.get(HEADER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException failed) {
-            throw new IOException(reason(failed), failed);
-        } catch (TimeoutException late) {
-            pending.cancel(true);
-            throw new IOException("no response within " + HEADER_TIMEOUT_SECONDS + " s", late);
+        var response =
+                handshake.send(() -> StreamedResponse.get(client, target, accept, READ_TIMEOUT));
+        if (!response.isSuccessful()) {
+            throw new ListWatchException(response.code(), response.errorText());
         }
-    }
-
-    private static InputStream bodyOrThrow(HttpResponse<InputStream> response) throws IOException {
-        if (response.isSuccessful()) {
-            return response.body();
-        }
-        try (var body = response.body()) {
-            var text = new String(body.readNBytes(2048), StandardCharsets.UTF_8);
-            throw new ListWatchException(response.code(), text);
-        }
-    }
-
-    private static String reason(ExecutionException failed) {
-        var cause = failed.getCause() == null ? failed : failed.getCause();
-        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        return response.body();
     }
 
     private static String encode(String value) {

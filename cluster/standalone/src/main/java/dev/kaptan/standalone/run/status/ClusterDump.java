@@ -1,6 +1,7 @@
 package dev.kaptan.standalone.run.status;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.client.connect.StreamedResponse;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
@@ -8,26 +9,45 @@ import dev.kaptan.standalone.platform.Platform;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 
+import tools.jackson.core.JsonEncoding;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Writes a cluster's logs, Events and objects into files that only their owner can read. It leaves
- * out Secrets, keys, login links and the audit log, and goes on past whatever is broken.
+ * out Secrets, keys, login links and the audit log, and goes on past whatever is broken. Logs and
+ * lists pass through it as streams.
  */
 public final class ClusterDump {
     private static final String PROBLEMS = "problems.txt";
+    private static final Pattern LOGIN_CODE = Pattern.compile("#code=\\S+");
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    private static final JsonMapper LISTS =
+            JsonMapper.builder()
+                    .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+                    .enable(SerializationFeature.INDENT_OUTPUT)
+                    .build();
 
     private final DataDirectoryLayout cluster;
     private final Path target;
@@ -36,6 +56,8 @@ public final class ClusterDump {
     private interface Step {
         void run() throws IOException;
     }
+
+    private record Log(String namespace, String pod, String container, boolean previous) {}
 
     private ClusterDump(DataDirectoryLayout cluster, Path target) {
         this.cluster = cluster;
@@ -78,10 +100,16 @@ public final class ClusterDump {
         for (var file : Stream.concat(own, engine).toList()) {
             var name = file.getFileName().toString();
             if (name.matches(".+\\.log(\\.\\d+)?") && !name.startsWith("audit")) {
-                var text =
-                        Files.readString(file, StandardCharsets.ISO_8859_1)
-                                .replaceAll("#code=\\S+", "#code=");
-                Files.writeString(file("kaptan", name), text, StandardCharsets.ISO_8859_1);
+                copyWithoutLoginCodes(file, file("kaptan", name));
+            }
+        }
+    }
+
+    private static void copyWithoutLoginCodes(Path log, Path copy) throws IOException {
+        try (var in = Files.newBufferedReader(log, StandardCharsets.ISO_8859_1);
+                var out = Files.newBufferedWriter(copy, StandardCharsets.ISO_8859_1)) {
+            for (var line = in.readLine(); line != null; line = in.readLine()) {
+                out.append(LOGIN_CODE.matcher(line).replaceAll("#code=")).append('\n');
             }
         }
     }
@@ -130,21 +158,54 @@ public final class ClusterDump {
 
     private void writeList(KubernetesClient client, String path, String group, String name)
             throws IOException {
-        var list = get(client, path);
-        var items = list.path("items");
-        if (!items.isEmpty()) {
-            Files.writeString(file("objects", group, name + ".json"), list.toPrettyString());
+        var events = new ArrayList<String>();
+        var logs = new ArrayList<Log>();
+        Consumer<JsonNode> onItem =
+                switch (path) {
+                    case "/api/v1/events" -> event -> events.add(line(event));
+                    case "/api/v1/pods" -> pod -> logs.addAll(logsOf(pod));
+                    default -> _ -> {};
+                };
+        try (var list = open(client, path, "application/json")) {
+            var file = file("objects", group, name + ".json");
+            if (copyList(list, file, onItem) == 0) {
+                Files.delete(file);
+                if (DataDirectoryLayout.children(file.resolveSibling("")).isEmpty()) {
+                    Files.delete(file.resolveSibling(""));
+                }
+            }
         }
         if (path.equals("/api/v1/events")) {
-            Files.write(
-                    file("events.txt"),
-                    items.valueStream()
-                            .map(ClusterDump::line)
-                            .sorted(Comparator.naturalOrder())
-                            .toList());
-        } else if (path.equals("/api/v1/pods")) {
-            items.forEach(pod -> writeLogs(client, pod));
+            events.sort(Comparator.naturalOrder());
+            Files.write(file("events.txt"), events);
         }
+        for (var log : logs) {
+            attempt(
+                    "the log of %s/%s/%s".formatted(log.namespace(), log.pod(), log.container()),
+                    () -> writeLog(client, log));
+        }
+    }
+
+    /** Indents a list, and returns the number of its items. */
+    private static long copyList(InputStream list, Path file, Consumer<JsonNode> onItem) {
+        long count = 0;
+        try (var in = LISTS.createParser(list);
+                var out = LISTS.createGenerator(file, JsonEncoding.UTF8)) {
+            while (in.nextToken() != null) {
+                out.copyCurrentEvent(in);
+                if (in.hasToken(JsonToken.START_ARRAY)
+                        && in.streamReadContext().getNestingDepth() == 2
+                        && "items".equals(in.currentName())) {
+                    for (; in.nextToken() != JsonToken.END_ARRAY; count++) {
+                        JsonNode item = LISTS.readTree(in);
+                        onItem.accept(item);
+                        out.writeTree(item);
+                    }
+                    out.writeEndArray();
+                }
+            }
+        }
+        return count;
     }
 
     private static String line(JsonNode event) {
@@ -160,7 +221,10 @@ public final class ClusterDump {
                         Json.text(event, "message"));
     }
 
-    private void writeLogs(KubernetesClient client, JsonNode pod) {
+    private static List<Log> logsOf(JsonNode pod) {
+        var namespace = Json.text(pod, "metadata", "namespace");
+        var name = Json.text(pod, "metadata", "name");
+        var logs = new ArrayList<Log>();
         for (var list :
                 List.of(
                         "initContainerStatuses",
@@ -169,32 +233,43 @@ public final class ClusterDump {
             for (var container : Json.at(pod, "status", list)) {
                 boolean waits = container.path("state").has("waiting");
                 if (!waits) {
-                    writeLog(client, pod, Json.text(container, "name"), false);
+                    logs.add(new Log(namespace, name, Json.text(container, "name"), false));
                 }
                 if (container.path("lastState").has("terminated")) {
-                    writeLog(client, pod, Json.text(container, "name"), true);
+                    logs.add(new Log(namespace, name, Json.text(container, "name"), true));
                 }
             }
         }
+        return logs;
     }
 
-    private void writeLog(
-            KubernetesClient client, JsonNode pod, String container, boolean previous) {
-        var namespace = Json.text(pod, "metadata", "namespace");
-        var name = Json.text(pod, "metadata", "name");
+    private void writeLog(KubernetesClient client, Log log) throws IOException {
         var path =
                 "/api/v1/namespaces/%s/pods/%s/log?timestamps=true&container=%s&previous=%s"
-                        .formatted(namespace, name, container, previous);
-        attempt(
-                "the log of %s/%s/%s".formatted(namespace, name, container),
-                () ->
-                        Files.writeString(
-                                file(
-                                        "pods",
-                                        namespace,
-                                        name,
-                                        container + (previous ? ".previous.log" : ".log")),
-                                Objects.requireNonNullElse(client.raw(path), "")));
+                        .formatted(log.namespace(), log.pod(), log.container(), log.previous());
+        var name = log.container() + (log.previous() ? ".previous.log" : ".log");
+        try (var content = open(client, path, "*/*")) {
+            Files.copy(content, file("pods", log.namespace(), log.pod(), name));
+        }
+    }
+
+    /** What has been deleted meanwhile is empty. */
+    private static InputStream open(KubernetesClient client, String path, String accept)
+            throws IOException {
+        try {
+            var response = StreamedResponse.get(client, path, accept, READ_TIMEOUT);
+            if (response.isSuccessful()) {
+                return response.body();
+            }
+            var text = response.errorText();
+            if (response.code() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return InputStream.nullInputStream();
+            }
+            throw new IOException("status " + response.code() + ": " + text.strip());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
     }
 
     private static JsonNode get(KubernetesClient client, String path) {

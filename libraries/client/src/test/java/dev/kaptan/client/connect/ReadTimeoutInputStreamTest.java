@@ -1,12 +1,9 @@
-package dev.kaptan.client.cache;
+package dev.kaptan.client.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.net.httpserver.HttpServer;
-
-import dev.kaptan.client.connect.Credentials;
-import dev.kaptan.client.connect.KubernetesClientFactory;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,4 +1,4 @@
-package dev.kaptan.client.cache;
+package dev.kaptan.client.connect;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
