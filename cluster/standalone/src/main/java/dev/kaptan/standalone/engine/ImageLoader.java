@@ -46,9 +46,7 @@ public record ImageLoader(Path dataDirectory, NodeEngine engine) {
         boolean shared = engine instanceof NodeEngine.Docker own && own.host().equals(address);
         try (var docker = new OuterEngine(address)) {
             if (!shared && has(docker, source)) {
-                try (var image = docker.save(source)) {
-                    return load(image.in());
-                }
+                return load(docker, source);
             }
         }
         try (var images = ClusterImages.open(dataDirectory, engine)) {
@@ -67,13 +65,27 @@ public record ImageLoader(Path dataDirectory, NodeEngine engine) {
         }
     }
 
+    private List<String> load(OuterEngine source, String name)
+            throws IOException, InterruptedException {
+        if (!(engine instanceof NodeEngine.Docker)) {
+            return importer().load(source, name);
+        }
+        try (var image = source.save(name)) {
+            return load(image.in());
+        }
+    }
+
+    private ImageArchiveImporter importer() {
+        return new ImageArchiveImporter(EngineSelector.directory(dataDirectory));
+    }
+
     private List<String> load(InputStream archive) throws IOException, InterruptedException {
         if (engine instanceof NodeEngine.Docker own) {
             try (var docker = new OuterEngine(own.host())) {
                 return loadInto(docker, archive);
             }
         }
-        return new ImageArchiveImporter(EngineSelector.directory(dataDirectory)).load(archive);
+        return importer().load(archive);
     }
 
     /** Docker reports a broken archive only in the body of a successful response. */

@@ -1,7 +1,5 @@
 package dev.kaptan.runtime.docker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.LayerReader;
@@ -9,15 +7,13 @@ import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.http.DockerErrorMessages;
 import dev.kaptan.runtime.http.EngineHttpException;
 import dev.kaptan.runtime.tar.CompressedStreams;
-import dev.kaptan.runtime.tar.TarEntry;
-import dev.kaptan.runtime.tar.TarReader;
+import dev.kaptan.runtime.tar.SpooledArchive;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -47,14 +43,14 @@ final class DockerLayerReader {
         var saved = work.resolve("saved");
         Files.createDirectory(saved);
         try {
-            var archive = new SavedImage(saved);
+            SpooledArchive archive;
             try (var stream =
                     engine.http()
                             .slowStartingStream(
                                     "GET", "/images/" + imageId + "/get", Map.of(), TIMEOUT)) {
-                archive.fetch(new TarReader(stream.in()));
+                archive = new SpooledArchive(stream.in(), saved);
             }
-            for (var layer : archive.layers(engine)) {
+            for (var layer : layers(archive)) {
                 try (var content = Files.newInputStream(layer)) {
                     reader.read(CompressedStreams.decompress(content));
                 }
@@ -66,53 +62,15 @@ final class DockerLayerReader {
         }
     }
 
-    /**
-     * The extracted files of a {@code docker save} archive. They get numeric file names, because
-     * the archive's names are untrusted.
-     */
-    private static final class SavedImage {
-        private final Path directory;
-        private final Map<String, Path> files = new HashMap<>();
-        private final Map<String, String> links = new HashMap<>();
-        private byte[] manifest = new byte[0];
-
-        SavedImage(Path directory) {
-            this.directory = directory;
-        }
-
-        void fetch(TarReader archive) throws IOException {
-            for (var entry = archive.next(); entry != null; entry = archive.next()) {
-                var name = normalize(entry.name());
-                if (name.equals(MANIFEST)) {
-                    manifest = archive.content().readNBytes(MAX_MANIFEST_BYTES);
-                } else if (entry.kind() == TarEntry.Kind.FILE) {
-                    var file = directory.resolve(Integer.toString(files.size()));
-                    Files.copy(archive.content(), file);
-                    files.put(name, file);
-                } else if (entry.kind() == TarEntry.Kind.SYMBOLIC_LINK) {
-                    links.put(
-                            name, normalize(Path.of(name).resolveSibling(entry.link()).toString()));
-                }
+    /** Returns the layers in manifest order; identical layers may be links to one file. */
+    private List<Path> layers(SpooledArchive archive) throws IOException {
+        var layers = new ArrayList<Path>();
+        try (var manifest = Files.newInputStream(archive.file(MANIFEST))) {
+            var images = engine.json().readTree(manifest.readNBytes(MAX_MANIFEST_BYTES));
+            for (var layer : images.path(0).path("Layers")) {
+                layers.add(archive.file(layer.asText()));
             }
         }
-
-        private static String normalize(String name) {
-            return Path.of("/", name).normalize().toString().substring(1);
-        }
-
-        /** Returns the layers in manifest order; identical layers may be links to one file. */
-        List<Path> layers(DockerEngineClient engine) throws IOException {
-            JsonNode image = engine.json().readTree(manifest).path(0);
-            var layers = new ArrayList<Path>();
-            for (JsonNode layer : image.path("Layers")) {
-                var name = normalize(layer.asText());
-                var file = files.get(links.getOrDefault(name, name));
-                if (file == null) {
-                    throw new IOException("the engine saved an image without its layer " + name);
-                }
-                layers.add(file);
-            }
-            return layers;
-        }
+        return layers;
     }
 }

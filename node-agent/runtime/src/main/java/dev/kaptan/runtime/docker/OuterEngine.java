@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -180,6 +181,25 @@ public final class OuterEngine implements AutoCloseable {
         return DockerExceptionTranslator.translated(
                 Kind.OTHER,
                 () -> engine.http().slowStartingStream("GET", target, Map.of(), TRANSFER_TIMEOUT));
+    }
+
+    /**
+     * Like {@link #save}, but leaves out the layers that the receiver has.
+     *
+     * @param work an empty directory, for the archive and its parts
+     * @return an OCI archive, or null if that would gain little, or the engine's storage is of
+     *     another kind
+     * @throws IOException if the engine's files are not as expected
+     */
+    public @Nullable Path saveChanges(String reference, KnownBlobs known, Path work)
+            throws IOException {
+        return new PartialImageExporter(engine, known, work).export(reference);
+    }
+
+    /** The blobs that another engine has. */
+    public interface KnownBlobs {
+        /** Returns the size of the blob with a digest, or null if it lacks that. */
+        @Nullable Long sizeOf(String digest) throws IOException;
     }
 
     /**

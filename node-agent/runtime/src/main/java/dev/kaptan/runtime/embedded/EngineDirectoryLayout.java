@@ -87,6 +87,12 @@ record EngineDirectoryLayout(Path directory) {
         return directory.resolve("root");
     }
 
+    /** Returns where containerd keeps the blob with a digest, if it has it. */
+    Path blob(String digest) {
+        return root().resolve("io.containerd.content.v1.content/blobs")
+                .resolve(digest.replace(':', '/'));
+    }
+
     /**
      * Returns the directory in which containerd mounts root file systems. It is outside the private
      * data directory, because the unprivileged root of a user namespace must reach it.

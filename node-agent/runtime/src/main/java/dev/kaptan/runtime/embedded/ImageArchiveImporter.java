@@ -1,11 +1,17 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.adapter.GoArchitectures;
+import dev.kaptan.runtime.docker.OuterEngine;
+import dev.kaptan.runtime.host.FileTrees;
 import dev.kaptan.runtime.tar.CompressedStreams;
 import dev.kaptan.service.ProcessResult;
 import dev.kaptan.service.Program;
 
 import org.apache.commons.io.input.TeeInputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -19,6 +25,8 @@ import java.util.List;
 
 /** Imports the archives of {@code docker save} and OCI archives into the embedded engine. */
 public final class ImageArchiveImporter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImageArchiveImporter.class);
 
     private final EngineDirectoryLayout files;
 
@@ -49,6 +57,43 @@ public final class ImageArchiveImporter {
                             + " ID");
         }
         return names;
+    }
+
+    /** Like the other method, for an image of a Docker engine. */
+    public List<String> load(OuterEngine docker, String reference)
+            throws IOException, InterruptedException {
+        return fromDocker(docker, reference, this::load);
+    }
+
+    /** Imports an archive. */
+    interface Import<T> {
+        T from(InputStream archive) throws IOException, InterruptedException;
+    }
+
+    /** Imports only the layers that containerd lacks if it can, and otherwise all. */
+    <T> T fromDocker(OuterEngine docker, String reference, Import<T> step)
+            throws IOException, InterruptedException {
+        var work = Files.createTempDirectory("kaptan-import");
+        try {
+            var changes = docker.saveChanges(reference, this::sizeOfBlob, work);
+            if (changes != null) {
+                try (var archive = Files.newInputStream(changes)) {
+                    return step.from(archive);
+                }
+            }
+        } catch (IOException | ContainerRuntimeException e) {
+            LOG.debug("Copying all layers of {}", reference, e);
+        } finally {
+            FileTrees.delete(work);
+        }
+        try (var archive = docker.save(reference)) {
+            return step.from(archive.in());
+        }
+    }
+
+    private @Nullable Long sizeOfBlob(String digest) throws IOException {
+        var blob = files.blob(digest);
+        return Files.isRegularFile(blob) ? Files.size(blob) : null;
     }
 
     /** containerd also imports an index that has no image for this platform. */

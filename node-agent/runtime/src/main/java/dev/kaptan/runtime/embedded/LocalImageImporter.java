@@ -106,10 +106,7 @@ public final class LocalImageImporter {
         onImport.run();
         removeReplacedImages();
         var importer = new ImageArchiveImporter(files.directory());
-        ImageArchive copied;
-        try (var archive = docker.save(reference)) {
-            copied = importer.copy(archive.in());
-        }
+        var copied = importer.fromDocker(docker, reference, importer::copy);
         // Podman finds its image localhost/app for the name app, and exports it so.
         if (!copied.firstTag().isEmpty()) {
             importer.rename(

@@ -91,6 +91,12 @@ final class TestDockerEngine implements AutoCloseable {
         return shared(context, DOCKER);
     }
 
+    /** Like {@link #docker}, with the containerd image store. */
+    static TestDockerEngine dockerOnContainerdStore(ExtensionContext context)
+            throws IOException, InterruptedException {
+        return shared(context, DOCKER.strip() + " --feature containerd-snapshotter=true");
+    }
+
     /** Returns the Podman service that all test classes of a run share. */
     static TestDockerEngine podman(ExtensionContext context)
             throws IOException, InterruptedException {
@@ -131,6 +137,10 @@ final class TestDockerEngine implements AutoCloseable {
 
     DockerTestNode node() {
         return new DockerTestNode(address);
+    }
+
+    String address() {
+        return address;
     }
 
     long pid() {
