@@ -42,7 +42,7 @@ final class GatewayBackends {
     }
 
     BackendForwarder forwarder(RequestMetrics metrics) {
-        var nodes = new NodeStreamConnector(kubeletTls, metrics);
+        var nodes = new NodeStreamConnector(local, kubeletTls, metrics);
         var proxies = new ProxyRequestForwarder(local, kubeletTls, TlsContexts.insecure(), metrics);
         var extensions = new ExtensionServerProxy(extensionTls, metrics);
         return (target, exchange) -> {

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The components of a standalone cluster open no connection to each other, except for streams. */
+/** The components of a standalone cluster open no connection to each other. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 @Tag("integration")
@@ -51,7 +51,7 @@ class NoConnectionsTest {
             """;
 
     @Test
-    void onlyALogOpensAConnection(@TempDir Path directory) throws Exception {
+    void noComponentOpensAConnection(@TempDir Path directory) throws Exception {
         DataDirectoryMarker.claim(directory);
         var options = FreePorts.options(directory, 1, EngineSelector.of(directory, "simulated"));
         var process = new ClusterProcess(options);
@@ -62,13 +62,13 @@ class NoConnectionsTest {
                     var liveness = new ApiServerLivenessCheck(process.openAdminClient())) {
                 useEveryComponent(admin);
                 assertThat(liveness.getAsBoolean()).isTrue();
-                connected.add(connectedPorts(options));
                 assertThat(admin.raw("/api/v1/namespaces/default/pods/app/log"))
                         .contains("simulated");
                 connected.add(connectedPorts(options));
                 assertThat(admin.raw("/api/v1/nodes/node-1/proxy/healthz")).contains("UP");
                 assertThat(admin.raw("/api/v1/nodes/node-1/proxy/metrics"))
                         .contains("kubelet_running_pods 1", "jvm_memory_used_bytes");
+                connected.add(connectedPorts(options));
             } finally {
                 process.stop();
             }

@@ -1,5 +1,7 @@
 package dev.kaptan.gateway.node;
 
+import java.io.Closeable;
+import dev.kaptan.service.inprocess.InProcessEndpoint;
 import dev.kaptan.service.http.KeepAliveProbes;
 import dev.kaptan.service.httpclient.Http1Response;
 
@@ -27,12 +29,19 @@ final class BackendConnection implements AutoCloseable {
     /** The timeout for the response headers. The body may stay idle indefinitely. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Socket socket;
     private final InputStream in;
+    private final OutputStream out;
+    private final Closeable transport;
 
-    private BackendConnection(Socket socket) throws IOException {
-        this.socket = socket;
-        this.in = new BufferedInputStream(socket.getInputStream());
+    private BackendConnection(InputStream in, OutputStream out, Closeable transport) {
+        this.in = new BufferedInputStream(in);
+        this.out = out;
+        this.transport = transport;
+    }
+
+    /** Uses a connection in this process, whose reads have no timeout. */
+    static BackendConnection of(InProcessEndpoint.Connection direct) {
+        return new BackendConnection(direct.in(), direct.out(), direct.transport());
     }
 
     /**
@@ -68,7 +77,7 @@ final class BackendConnection implements AutoCloseable {
                     NodeCertificateVerifier.verify(secured.getSession(), nodeName, host);
                 }
             }
-            return new BackendConnection(socket);
+            return new BackendConnection(socket.getInputStream(), socket.getOutputStream(), socket);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
@@ -95,7 +104,6 @@ final class BackendConnection implements AutoCloseable {
                         .append(requireNoControlChars(header.getValue()))
                         .append("\r\n"));
         head.append("\r\n");
-        var out = socket.getOutputStream();
         out.write(head.toString().getBytes(StandardCharsets.ISO_8859_1));
         out.flush();
     }
@@ -103,10 +111,10 @@ final class BackendConnection implements AutoCloseable {
     /** Reads the status line and headers, waiting indefinitely if {@code noTimeout} is set. */
     Http1Response readResponse(String method, boolean noTimeout) throws IOException {
         if (noTimeout) {
-            socket.setSoTimeout(0);
+            setReadTimeout(Duration.ZERO);
         }
         var response = Http1Response.read(method, in);
-        socket.setSoTimeout(0);
+        setReadTimeout(Duration.ZERO);
         return response;
     }
 
@@ -120,21 +128,23 @@ final class BackendConnection implements AutoCloseable {
 
     /** Makes reads fail if no data arrives for this long. */
     void setReadTimeout(Duration timeout) throws IOException {
-        socket.setSoTimeout((int) timeout.toMillis());
+        if (transport instanceof Socket socket) {
+            socket.setSoTimeout((int) timeout.toMillis());
+        }
     }
 
     InputStream in() {
         return in;
     }
 
-    OutputStream out() throws IOException {
-        return socket.getOutputStream();
+    OutputStream out() {
+        return out;
     }
 
     @Override
     public void close() {
         try {
-            socket.close();
+            transport.close();
         } catch (IOException e) {
             // A failure to close does not matter, because the connection is discarded.
             return;

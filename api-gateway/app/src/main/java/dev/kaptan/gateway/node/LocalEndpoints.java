@@ -20,9 +20,11 @@ import java.util.function.Supplier;
  */
 public final class LocalEndpoints {
 
-    private final Map<String, InProcessEndpoint> nodes = new ConcurrentHashMap<>();
+    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
     private final Map<String, Supplier<InProcessEndpoint.Response>> components =
             new ConcurrentHashMap<>();
+
+    private record Node(InProcessEndpoint endpoint, Supplier<InProcessEndpoint.Connection> streams) {}
 
     /** Nodes without an agent, and what responds in its place. */
     private record Simulation(Predicate<String> nodes, BackendForwarder kubelets) {}
@@ -52,8 +54,11 @@ public final class LocalEndpoints {
         return pods.apply(stream);
     }
 
-    public void addNode(String name, InProcessEndpoint endpoint) {
-        nodes.put(name, endpoint);
+    /**
+     * @param streams opens a connection for logs, exec, attach and port-forward
+     */
+    public void addNode(String name, InProcessEndpoint endpoint, Supplier<InProcessEndpoint.Connection> streams) {
+        nodes.put(name, new Node(endpoint, streams));
     }
 
     /**
@@ -72,10 +77,16 @@ public final class LocalEndpoints {
             return null;
         }
         try {
-            return node.handle(method, new URI(target));
+            return node.endpoint().handle(method, new URI(target));
         } catch (URISyntaxException e) {
             return null;
         }
+    }
+
+    /** Returns null if the node is not in this process. */
+    InProcessEndpoint.@Nullable Connection connect(String name) {
+        var node = nodes.get(name);
+        return node == null ? null : node.streams().get();
     }
 
     /** Returns null if the component is not in this process. */

@@ -35,11 +35,13 @@ public final class NodeStreamConnector {
     /** Upstream's subprotocols for logs. Clients that offer none get binary messages. */
     private static final List<String> LOG_PROTOCOLS = List.of("binary.k8s.io", BASE64);
 
+    private final LocalEndpoints local;
     private final @Nullable SSLContext tls;
     private final LongRunningTracker longRunning;
 
     /** Creates a connector. {@code tls} is null if the gateway has no kubelet credentials. */
-    public NodeStreamConnector(@Nullable SSLContext tls, LongRunningTracker longRunning) {
+    public NodeStreamConnector(LocalEndpoints local, @Nullable SSLContext tls, LongRunningTracker longRunning) {
+        this.local = local;
         this.tls = tls;
         this.longRunning = longRunning;
     }
@@ -133,6 +135,10 @@ public final class NodeStreamConnector {
     }
 
     private BackendConnection open(NodeStream stream) {
+        var direct = local.connect(stream.nodeName());
+        if (direct != null) {
+            return BackendConnection.of(direct);
+        }
         if (tls == null) {
             throw ApiException.notImplemented(
                     "this server has no credentials for node agents: set kaptan.gateway.kubelet.*");

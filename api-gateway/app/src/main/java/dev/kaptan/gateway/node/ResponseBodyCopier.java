@@ -7,7 +7,7 @@ import java.io.InputStream;
 
 /** Streams a backend's response body to the client. */
 final class ResponseBodyCopier {
-    private static final int BUFFER_BYTES = 16 * 1024;
+    private static final int BUFFER_BYTES = 32 * 1024;
 
     private ResponseBodyCopier() {}
 

@@ -197,10 +197,11 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
                         pki.file("apiserver-kubelet-client.key"),
                         pki.file("ca.crt"));
         LongRunningTracker uncounted = _ -> () -> {};
-        var streams = new NodeStreamConnector(tls, uncounted);
+        var none = new LocalEndpoints();
+        var streams = new NodeStreamConnector(none, tls, uncounted);
         var proxies =
                 new ProxyRequestForwarder(
-                        new LocalEndpoints(), tls, TlsContexts.insecure(), uncounted);
+                        none, tls, TlsContexts.insecure(), uncounted);
         return (target, exchange) -> {
             switch (target) {
                 case ApiResponse.NodeStream stream -> streams.connect(stream, exchange);

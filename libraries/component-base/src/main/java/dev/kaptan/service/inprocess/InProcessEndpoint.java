@@ -1,5 +1,8 @@
 package dev.kaptan.service.inprocess;
 
+import java.io.Closeable;
+import java.io.InputStream;
+import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 import java.net.URI;
@@ -24,6 +27,9 @@ public interface InProcessEndpoint {
                     code, "text/plain;charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
         }
     }
+
+    /** A connection that carries HTTP/1.1 without TLS, for requests that are authorized. */
+    record Connection(InputStream in, OutputStream out, Closeable transport) {}
 
     /**
      * Handles a request that the API server has authorized.

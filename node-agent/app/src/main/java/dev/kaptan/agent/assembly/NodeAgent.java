@@ -1,5 +1,6 @@
 package dev.kaptan.agent.assembly;
 
+import dev.kaptan.agent.server.InProcessKubeletServer;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.eviction.EvictionManager;
@@ -56,6 +57,7 @@ public final class NodeAgent implements AutoCloseable {
     private final AgentLoop loop;
     private final CertificateMetrics certificates;
     private final KubeletApiSources api;
+    private final InProcessKubeletServer streams;
 
     private NodeAgent(AgentContext context, Cleanups cleanups) throws IOException {
         this.cleanups = cleanups;
@@ -120,6 +122,7 @@ public final class NodeAgent implements AutoCloseable {
                         context.clock());
         cleanups.add(api::cancelCopies);
         cleanups.add(api::hangUpTerminals);
+        streams = cleanups.own(new InProcessKubeletServer(api));
     }
 
     /** Wires an agent, which runs once its {@link #loop} is started. */
@@ -151,6 +154,11 @@ public final class NodeAgent implements AutoCloseable {
     /** Returns the part of the kubelet API that the API server calls without a connection. */
     public InProcessEndpoint endpoint() {
         return api.endpoint();
+    }
+
+    /** Opens a connection to the kubelet API for the API server in this process. */
+    public InProcessEndpoint.Connection connect() {
+        return streams.connect();
     }
 
     private boolean isInRuntime(String uid) {

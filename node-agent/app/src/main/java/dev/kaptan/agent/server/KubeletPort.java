@@ -61,13 +61,18 @@ public final class KubeletPort {
         var tls = new SslContextFactory.Server();
         tls.setSslContext(sslContext(files));
         tls.setWantClientAuth(true);
-        var http = new HttpConfiguration();
-        http.setSendServerVersion(false);
-        http.setRequestHeaderSize(HEADER_BYTES);
+        var http = http();
         // No SNI host check, because clients use names that the certificate does not list.
         http.addCustomizer(new SecureRequestCustomizer(false));
         var http1 = new HttpConnectionFactory(http);
         return List.of(new SslConnectionFactory(tls, http1.getProtocol()), http1);
+    }
+
+    static HttpConfiguration http() {
+        var http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.setRequestHeaderSize(HEADER_BYTES);
+        return http;
     }
 
     private static SSLContext sslContext(AgentProperties.Tls files) {

@@ -60,7 +60,7 @@ public final class KubeletServlet extends HttpServlet {
     public KubeletServlet(KubeletApiSources sources) {
         this.sources = sources;
         var targets = new ContainerResolver(sources.pods, sources.view, SYNC_TIMEOUT);
-        logs = new LogEndpoint(targets, sources.runtime);
+        logs = new LogEndpoint(targets, sources.runtime, sources.threads);
         nodeLogs =
                 new NodeLogsEndpoint(
                         sources.view,

@@ -1,5 +1,8 @@
 package dev.kaptan.agent.server;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import dev.kaptan.agent.lookup.PodOrContainerLookupException;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.LogOptions;
@@ -22,12 +25,16 @@ import java.util.List;
 final class LogEndpoint {
     private static final Logger log = LoggerFactory.getLogger(LogEndpoint.class);
 
+    private static final long FLUSH_MILLIS = 5;
+
     private final ContainerResolver targets;
     private final ContainerRuntime runtime;
+    private final Executor flushDelay;
 
-    LogEndpoint(ContainerResolver targets, ContainerRuntime runtime) {
+    LogEndpoint(ContainerResolver targets, ContainerRuntime runtime, Executor threads) {
         this.targets = targets;
         this.runtime = runtime;
+        this.flushDelay = CompletableFuture.delayedExecutor(FLUSH_MILLIS, TimeUnit.MILLISECONDS, threads);
     }
 
     /**
@@ -47,18 +54,15 @@ final class LogEndpoint {
         var target = targets.forLogs(path.get(1), path.get(2), path.get(3), previous);
         response.setContentType("text/plain");
         response.flushBuffer();
-        var out = response.getOutputStream();
         try (var disconnectDetector =
                 ClientDisconnectDetector.of(
                         ServletContextRequest.getServletContextRequest(request),
-                        Thread.currentThread()::interrupt)) {
+                        Thread.currentThread()::interrupt);
+ var out = new DelayedFlushStream(response.getOutputStream(), flushDelay)) {
             runtime.readLogs(
                     target.container().id(),
                     options,
-                    (bytes, stream) -> {
-                        out.write(bytes);
-                        out.flush();
-                    });
+                    (bytes, stream) -> out.write(bytes));
         } catch (InterruptedException e) {
             log.debug("The client stopped reading the log of {}/{}", path.get(1), path.get(2));
         }

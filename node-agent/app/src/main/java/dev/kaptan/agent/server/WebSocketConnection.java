@@ -41,6 +41,7 @@ import java.util.function.Consumer;
 public final class WebSocketConnection implements Session.Listener.AutoDemanding {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketConnection.class);
     private static final int SECONDS_BETWEEN_PINGS = 30;
+    private static final int INPUT_BUFFER_BYTES = 32 * 1024;
 
     /** Receives the client's messages as the frames of a {@link MessageSplitter}. */
     interface Receiver {
@@ -111,6 +112,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
         if (container == null) {
             container = ServerWebSocketContainer.ensure(server);
             container.setIdleTimeout(Duration.ZERO);
+            container.setInputBufferSize(INPUT_BUFFER_BYTES);
         }
         return container;
     }
@@ -151,7 +153,7 @@ public final class WebSocketConnection implements Session.Listener.AutoDemanding
     @Override
     public void onWebSocketPartialBinary(ByteBuffer part, boolean last, Callback consumed) {
         if (SpdyPortForwarder.TUNNELLED.equals(protocol())) {
-            receive(ByteBuffer.wrap(BufferUtil.toArray(part))); // Jetty reuses its buffer
+            receive(part);
         } else {
             splitter().addBinary(part, last);
         }

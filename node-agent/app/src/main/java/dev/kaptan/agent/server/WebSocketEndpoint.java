@@ -111,7 +111,7 @@ final class WebSocketEndpoint {
         if (SpdyPortForwarder.TUNNELLED.equals(client.protocol())) {
             return new SpdyPortForwarder(
                     dialer,
-                    new SpdySession(bytes -> client.sendBinary(ByteBuffer.wrap(bytes))),
+                    new SpdySession(client::sendBinary),
                     threads);
         }
         var protocol = ChannelProtocol.of(client.protocol());

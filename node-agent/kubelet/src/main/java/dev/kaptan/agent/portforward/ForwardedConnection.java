@@ -1,5 +1,6 @@
 package dev.kaptan.agent.portforward;
 
+import java.nio.ByteBuffer;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.adapter.BoundedPipe;
@@ -109,7 +110,7 @@ final class ForwardedConnection {
         }
     }
 
-    void received(byte[] bytes) {
+    void received(ByteBuffer bytes) {
         requests.write(bytes);
     }
 

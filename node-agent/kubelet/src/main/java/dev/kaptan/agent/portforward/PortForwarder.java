@@ -14,10 +14,4 @@ public interface PortForwarder extends ClientStreamHandler {
     interface PortDialer {
         PortConnection open(int port);
     }
-
-    /** Sends messages to the client; called by one thread at a time. */
-    @FunctionalInterface
-    interface MessageSink {
-        void send(ByteBuffer message) throws IOException;
-    }
 }

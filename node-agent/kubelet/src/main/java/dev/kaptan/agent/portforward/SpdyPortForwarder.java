@@ -50,9 +50,7 @@ public final class SpdyPortForwarder implements PortForwarder {
 
     @Override
     public void received(ByteBuffer message) throws IOException {
-        var bytes = new byte[message.remaining()];
-        message.get(bytes);
-        frames.receive(bytes, bytes.length, streams);
+        frames.receive(message, streams);
     }
 
     @Override
@@ -98,7 +96,7 @@ public final class SpdyPortForwarder implements PortForwarder {
         }
 
         @Override
-        public void data(int stream, byte[] bytes) {
+        public void data(int stream, ByteBuffer bytes) {
             var connection = connections.get(stream);
             if (connection != null) {
                 connection.received(bytes);

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.portforward;
 
+import dev.kaptan.agent.remotecommand.ChannelFrameWriter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.agent.remotecommand.ChannelProtocol;
@@ -21,16 +22,13 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class WebSocketPortForwarder implements PortForwarder {
 
-    private final ChannelProtocol protocol;
-    private final MessageSink client;
+    private final ChannelFrameWriter client;
     private final Runnable onFinished;
-    private final ReentrantLock sending = new ReentrantLock();
     private final List<ForwardedConnection> connections = new ArrayList<>();
     private final AtomicInteger open;
 
     private WebSocketPortForwarder(
-            ChannelProtocol protocol, int ports, MessageSink client, Runnable onFinished) {
-        this.protocol = protocol;
+            int ports, ChannelFrameWriter client, Runnable onFinished) {
         this.client = client;
         this.onFinished = onFinished;
         this.open = new AtomicInteger(ports);
@@ -45,11 +43,11 @@ public final class WebSocketPortForwarder implements PortForwarder {
             ChannelProtocol protocol,
             List<Integer> ports,
             PortDialer dialer,
-            MessageSink client,
+            ChannelFrameWriter.Sink client,
             Runnable onFinished,
             ExecutorService threads)
             throws IOException {
-        var forwards = new WebSocketPortForwarder(protocol, ports.size(), client, onFinished);
+        var forwards = new WebSocketPortForwarder(ports.size(), new ChannelFrameWriter(protocol, client), onFinished);
         for (int port : ports) {
             int channel = 2 * forwards.connections.size();
             var bytes = new byte[] {(byte) port, (byte) (port >> 8)};
@@ -63,13 +61,7 @@ public final class WebSocketPortForwarder implements PortForwarder {
     }
 
     private void send(int channel, byte[] bytes, int length) throws IOException {
-        var frame = protocol.frame((byte) channel, bytes, length);
-        sending.lock();
-        try {
-            client.send(frame);
-        } finally {
-            sending.unlock();
-        }
+        client.send((byte) channel, bytes, length);
     }
 
     @Override
@@ -78,10 +70,8 @@ public final class WebSocketPortForwarder implements PortForwarder {
             return;
         }
         int channel = message.get() & 0xff;
-        var bytes = new byte[message.remaining()];
-        message.get(bytes);
         if (channel % 2 == 0 && channel / 2 < connections.size()) {
-            connections.get(channel / 2).received(bytes);
+            connections.get(channel / 2).received(message);
         }
     }
 

@@ -55,16 +55,4 @@ public enum ChannelProtocol {
     boolean sendsStatus() {
         return status;
     }
-
-    /** Encodes one message: the channel number, then the data. */
-    public ByteBuffer frame(byte channel, byte[] data, int length) {
-        if (!base64) {
-            return ByteBuffer.allocate(length + 1).put(channel).put(data, 0, length).flip();
-        }
-        var encoded = Base64.getEncoder().encode(Arrays.copyOf(data, length));
-        return ByteBuffer.allocate(encoded.length + 1)
-                .put((byte) ('0' + channel))
-                .put(encoded)
-                .flip();
-    }
 }

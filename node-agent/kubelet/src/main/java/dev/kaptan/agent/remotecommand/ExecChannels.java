@@ -22,12 +22,6 @@ public final class ExecChannels {
     /** Starts a v5 close message. The next byte is the number of the closed channel. */
     static final byte CLOSE = (byte) 255;
 
-    /** Receives encoded frames. Called by one thread at a time. */
-    @FunctionalInterface
-    public interface FrameSink {
-        void send(ByteBuffer frame) throws IOException;
-    }
-
     /** Sends the data of one channel to the client; may be called from any thread. */
     @FunctionalInterface
     interface ChannelWriter {
@@ -38,8 +32,8 @@ public final class ExecChannels {
     private final ChannelWriter writer;
 
     /** Creates channels that send each message as a frame of the given WebSocket subprotocol. */
-    public ExecChannels(ChannelProtocol protocol, FrameSink sink) {
-        this(protocol.sendsStatus(), framed(protocol, sink));
+    public ExecChannels(ChannelProtocol protocol, ChannelFrameWriter.Sink sink) {
+        this(protocol.sendsStatus(), new ChannelFrameWriter(protocol, sink)::send);
     }
 
     /**
@@ -48,19 +42,6 @@ public final class ExecChannels {
     ExecChannels(boolean sendsStatus, ChannelWriter writer) {
         this.sendsStatus = sendsStatus;
         this.writer = writer;
-    }
-
-    private static ChannelWriter framed(ChannelProtocol protocol, FrameSink sink) {
-        var sending = new ReentrantLock();
-        return (channel, data, length) -> {
-            var frame = protocol.frame(channel, data, length);
-            sending.lock();
-            try {
-                sink.send(frame);
-            } finally {
-                sending.unlock();
-            }
-        };
     }
 
     void send(byte channel, byte[] data, int length) throws IOException {

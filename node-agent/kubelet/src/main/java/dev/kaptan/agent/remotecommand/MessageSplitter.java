@@ -20,7 +20,7 @@ public final class MessageSplitter {
     /**
      * @param protocol decides the encoding, whatever the type of a message: Python's client sends
      *     text in a binary protocol
-     * @param frames may keep each frame
+     * @param frames gets buffers that are reused after the call
      */
     public MessageSplitter(ChannelProtocol protocol, Consumer<ByteBuffer> frames) {
         this.protocol = protocol;
@@ -53,12 +53,12 @@ public final class MessageSplitter {
     }
 
     private void emit() {
-        boolean text = protocol.isText();
-        var data = pending.slice(1, pending.position() - 1);
-        if (text) {
-            data = Base64.getDecoder().decode(data);
+        if (!protocol.isText()) {
+            frames.accept(pending.slice(0, pending.position()));
+            return;
         }
-        byte channel = (byte) (pending.get(0) - (text ? '0' : 0));
+        var data = Base64.getDecoder().decode(pending.slice(1, pending.position() - 1));
+        byte channel = (byte) (pending.get(0) - '0');
         frames.accept(ByteBuffer.allocate(1 + data.remaining()).put(channel).put(data).flip());
     }
 }

@@ -1,5 +1,6 @@
 package dev.kaptan.agent.remotecommand;
 
+import java.util.Arrays;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.StreamSession;
 
@@ -22,7 +23,9 @@ import java.util.concurrent.TimeUnit;
 /** Copies data between a client's channels and a command until the command exits. */
 public final class RemoteCommandSession {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteCommandSession.class);
-    private static final int CHUNK = 32 * 1024;
+
+    /** With the header of its frame, a chunk fills two TLS records. */
+    private static final int CHUNK = 32 * 1024 - 16;
 
     /** How long a command gets to read the input that was on its way when the client left. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
@@ -78,27 +81,25 @@ public final class RemoteCommandSession {
         }
     }
 
-    /** Processes a frame from the client. */
+    /** Processes a frame from the client, which must have an array. */
     public void received(ByteBuffer frame) throws IOException {
         if (!frame.hasRemaining()) {
             return;
         }
-        byte channel = frame.get();
-        var data = new byte[frame.remaining()];
-        frame.get(data);
-        received(channel, data);
+        received(frame.get(), frame);
     }
 
-    void received(byte channel, byte[] data) throws IOException {
+    void received(byte channel, ByteBuffer data) throws IOException {
+        int start = data.arrayOffset() + data.position();
         switch (channel) {
             case ExecChannels.STDIN -> {
                 hasInput = true;
-                session.stdin().write(data);
+                session.stdin().write(data.array(), start, data.remaining());
                 session.stdin().flush();
             }
-            case ExecChannels.RESIZE -> resize(data);
+            case ExecChannels.RESIZE -> resize(Arrays.copyOfRange(data.array(), start, start + data.remaining()));
             case ExecChannels.CLOSE -> {
-                if (data.length == 1 && data[0] == ExecChannels.STDIN) {
+                if (data.remaining() == 1 && data.get() == ExecChannels.STDIN) {
                     session.closeStdin();
                 }
             }

@@ -93,9 +93,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
 
     @Override
     public void received(ByteBuffer piece) throws IOException {
-        var bytes = new byte[piece.remaining()];
-        piece.get(bytes);
-        frames.receive(bytes, bytes.length, receiver);
+        frames.receive(piece, receiver);
     }
 
     /** Dispatches the client's frames. Called for one frame at a time. */
@@ -133,7 +131,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         }
 
         @Override
-        public void data(int stream, byte[] bytes) throws IOException {
+        public void data(int stream, ByteBuffer bytes) throws IOException {
             var running = command;
             if (running != null) {
                 pass(running, stream, bytes);
@@ -144,7 +142,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
             }
         }
 
-        private void pass(RemoteCommandSession running, int stream, byte[] bytes) {
+        private void pass(RemoteCommandSession running, int stream, ByteBuffer bytes) {
             try {
                 if (isOf(ExecChannels.STDIN, stream)) {
                     running.received(ExecChannels.STDIN, bytes);
@@ -161,7 +159,7 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         public void ended(int stream) throws IOException {
             var running = command;
             if (running != null && isOf(ExecChannels.STDIN, stream)) {
-                running.received(ExecChannels.CLOSE, new byte[] {ExecChannels.STDIN});
+                running.received(ExecChannels.CLOSE, ByteBuffer.wrap(new byte[] {ExecChannels.STDIN}));
             }
         }
 

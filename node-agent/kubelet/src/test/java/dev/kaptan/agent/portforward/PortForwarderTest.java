@@ -55,12 +55,12 @@ class PortForwarderTest {
                 new SpdyPortForwarder(
                         LocalPortConnection::open, new SpdySession(this::receive), threads);
 
-        private void send(byte[] bytes) throws IOException {
-            agent.received(ByteBuffer.wrap(bytes));
+        private void send(ByteBuffer bytes) throws IOException {
+            agent.received(bytes);
         }
 
-        private void receive(byte[] bytes) throws IOException {
-            frames.receive(bytes, bytes.length, this);
+        private void receive(ByteBuffer bytes) throws IOException {
+            frames.receive(bytes, this);
         }
 
         int connect(int port, String request) throws IOException {
@@ -77,8 +77,8 @@ class PortForwarderTest {
         }
 
         @Override
-        public void data(int stream, byte[] bytes) {
-            received.add(stream + " " + new String(bytes, ISO_8859_1));
+        public void data(int stream, ByteBuffer bytes) {
+            received.add(stream + " " + ISO_8859_1.decode(bytes));
         }
 
         @Override
@@ -186,7 +186,7 @@ class PortForwarderTest {
                         ChannelProtocol.V4,
                         List.of(port, port),
                         LocalPortConnection::open,
-                        frame -> received.add(new String(frame.array(), ISO_8859_1)),
+                        frame -> received.add(ISO_8859_1.decode(frame).toString()),
                         () -> received.add("all ended"),
                         threads);
         assertThat(List.of(next(), next(), next(), next()))

@@ -17,9 +17,13 @@ import java.util.Random;
 
 class MessageSplitterTest {
     private final List<ByteBuffer> frames = new ArrayList<>();
-    private final MessageSplitter splitter = new MessageSplitter(ChannelProtocol.V4, frames::add);
+    private final MessageSplitter splitter = new MessageSplitter(ChannelProtocol.V4, this::keep);
     private final MessageSplitter base64 =
-            new MessageSplitter(ChannelProtocol.V4_BASE64, frames::add);
+            new MessageSplitter(ChannelProtocol.V4_BASE64, this::keep);
+
+    private void keep(ByteBuffer frame) {
+        frames.add(ByteBuffer.allocate(frame.remaining()).put(frame).flip());
+    }
 
     private byte[] received(int channel) {
         var all = new ByteArrayOutputStream();

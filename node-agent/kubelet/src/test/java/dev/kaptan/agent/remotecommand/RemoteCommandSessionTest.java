@@ -1,5 +1,6 @@
 package dev.kaptan.agent.remotecommand;
 
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,7 +81,7 @@ class RemoteCommandSessionTest {
                             command, new ExecChannels(ChannelProtocol.V4, frame -> {}), threads);
             threads.execute(remote::run);
 
-            remote.received(ExecChannels.STDIN, new byte[100]);
+            remote.received(ExecChannels.STDIN, ByteBuffer.allocate(100));
             remote.close();
         }
 

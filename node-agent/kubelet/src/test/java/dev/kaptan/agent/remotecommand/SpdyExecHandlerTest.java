@@ -51,7 +51,7 @@ class SpdyExecHandlerTest {
             return new OutputStream() {
                 @Override
                 public void write(int b) {
-                    output.write(new byte[] {(byte) b});
+                    output.write(ByteBuffer.wrap(new byte[] {(byte) b}));
                 }
             };
         }
@@ -113,12 +113,12 @@ class SpdyExecHandlerTest {
             return session;
         }
 
-        private void send(byte[] bytes) throws IOException {
-            agent.received(ByteBuffer.wrap(bytes));
+        private void send(ByteBuffer bytes) throws IOException {
+            agent.received(bytes);
         }
 
-        private void receive(byte[] bytes) throws IOException {
-            frames.receive(bytes, bytes.length, this);
+        private void receive(ByteBuffer bytes) throws IOException {
+            frames.receive(bytes, this);
         }
 
         int open(String type) throws IOException {
@@ -130,8 +130,8 @@ class SpdyExecHandlerTest {
         }
 
         @Override
-        public void data(int stream, byte[] bytes) {
-            events.add(stream + " " + new String(bytes, ISO_8859_1));
+        public void data(int stream, ByteBuffer bytes) {
+            events.add(stream + " " + ISO_8859_1.decode(bytes));
         }
 
         @Override

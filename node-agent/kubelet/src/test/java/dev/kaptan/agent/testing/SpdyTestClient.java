@@ -1,5 +1,6 @@
 package dev.kaptan.agent.testing;
 
+import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.kaptan.runtime.spdy.SpdySession;
@@ -34,7 +35,7 @@ public final class SpdyTestClient implements AutoCloseable {
 
     private SpdyTestClient(SSLSocket socket, String request) throws IOException {
         this.socket = socket;
-        this.frames = new SpdySession(bytes -> socket.getOutputStream().write(bytes));
+        this.frames = new SpdySession(bytes -> socket.getOutputStream().write(bytes.array(), 0, bytes.limit()));
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write(request.getBytes(ISO_8859_1));
         this.head = head(socket.getInputStream());
@@ -86,7 +87,7 @@ public final class SpdyTestClient implements AutoCloseable {
         try {
             var in = socket.getInputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                frames.receive(buffer, read, new ResponseCollector());
+                frames.receive(ByteBuffer.wrap(buffer, 0, read), new ResponseCollector());
             }
         } catch (SocketTimeoutException e) {
             disconnected.complete(false);
@@ -104,8 +105,8 @@ public final class SpdyTestClient implements AutoCloseable {
 
     private final class ResponseCollector implements SpdySession.FrameListener {
         @Override
-        public void data(int stream, byte[] bytes) {
-            response(stream).bytes.writeBytes(bytes);
+        public void data(int stream, ByteBuffer bytes) {
+            response(stream).bytes.write(bytes.array(), 0, bytes.limit());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.adapter;
 
+import java.nio.ByteBuffer;
 import java.io.InputStream;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -11,41 +12,59 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class BoundedPipe {
 
-    private static final int CAPACITY = 64 * 1024;
+    /** Several chunks of an engine, so that the threads seldom have to wake each other. */
+    private static final int CAPACITY = 256 * 1024;
+
+    private static final int FIRST_CAPACITY = 4 * 1024;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final byte[] buffer = new byte[CAPACITY];
+    private byte[] buffer = new byte[0];
     private int start;
     private int count;
     private boolean ended;
     private boolean readerClosed;
 
-    public void write(byte[] bytes) {
-        for (int written = 0; written < bytes.length; ) {
-            written += writeSome(bytes, written);
-        }
-    }
-
-    private int writeSome(byte[] bytes, int offset) {
+    public void write(ByteBuffer bytes) {
         lock.lock();
         try {
-            while (count == CAPACITY && !readerClosed) {
-                changed.awaitUninterruptibly();
+            while (bytes.hasRemaining() && !readerClosed) {
+                if (count == CAPACITY) {
+                    changed.awaitUninterruptibly();
+                } else {
+                    put(bytes);
+                }
             }
-            if (readerClosed) {
-                return bytes.length - offset;
-            }
-            int end = (start + count) % CAPACITY;
-            int free = Math.min(CAPACITY - count, CAPACITY - end);
-            int length = Math.min(bytes.length - offset, free);
-            System.arraycopy(bytes, offset, buffer, end, length);
-            count += length;
-            changed.signalAll();
-            return length;
+            bytes.position(bytes.limit());
         } finally {
             lock.unlock();
         }
+    }
+
+    private void put(ByteBuffer bytes) {
+        if (count == buffer.length) {
+            var larger = ByteBuffer.allocate(Math.max(FIRST_CAPACITY, 2 * count));
+            count = take(larger);
+            buffer = larger.array();
+            start = 0;
+        }
+        int end = (start + count) % buffer.length;
+        int length = Math.min(bytes.remaining(), buffer.length - Math.max(count, end));
+        bytes.get(buffer, end, length);
+        count += length;
+        changed.signalAll();
+    }
+
+    private int take(ByteBuffer into) {
+        int taken = Math.min(count, into.remaining());
+        if (taken > 0) {
+            int first = Math.min(taken, buffer.length - start);
+            into.put(buffer, start, first).put(buffer, 0, taken - first);
+            start = (start + taken) % buffer.length;
+            count -= taken;
+            changed.signalAll();
+        }
+        return taken;
     }
 
     /** Closes the write side; the reader gets the remaining bytes, then end-of-file. */
@@ -53,7 +72,8 @@ public final class BoundedPipe {
         locked(() -> ended = true);
     }
 
-    private void closeReader() {
+    /** Closes the read side, as closing {@link #input} does. */
+    public void closeReader() {
         locked(() -> readerClosed = true);
     }
 
@@ -67,21 +87,33 @@ public final class BoundedPipe {
         }
     }
 
-    private int readSome(byte[] bytes, int offset, int length) {
+    /** Returns whether a read would return without waiting. */
+    public boolean isReadable() {
         lock.lock();
         try {
-            while (count == 0 && !ended && !readerClosed) {
+            return count > 0 || ended || readerClosed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Reads without waiting. Returns the number of bytes, or -1 at the end. */
+    public int poll(ByteBuffer into) {
+        lock.lock();
+        try {
+            return readerClosed || (ended && count == 0) ? -1 : take(into);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private int readSome(ByteBuffer into) {
+        lock.lock();
+        try {
+            while (!isReadable()) {
                 changed.awaitUninterruptibly();
             }
-            if (count == 0 || readerClosed) {
-                return -1;
-            }
-            int taken = Math.min(length, Math.min(count, CAPACITY - start));
-            System.arraycopy(buffer, start, bytes, offset, taken);
-            start = (start + taken) % CAPACITY;
-            count -= taken;
-            changed.signalAll();
-            return taken;
+            return poll(into);
         } finally {
             lock.unlock();
         }
@@ -97,7 +129,7 @@ public final class BoundedPipe {
 
             @Override
             public int read(byte[] bytes, int offset, int length) {
-                return length == 0 ? 0 : readSome(bytes, offset, length);
+                return length == 0 ? 0 : readSome(ByteBuffer.wrap(bytes, offset, length));
             }
 
             @Override

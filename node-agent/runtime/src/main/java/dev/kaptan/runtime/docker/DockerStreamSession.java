@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.docker;
 
+import java.nio.ByteBuffer;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink.LogStream;
 import dev.kaptan.runtime.StreamOptions;
@@ -73,9 +74,9 @@ final class DockerStreamSession implements StreamSession {
 
     private void pass(byte[] bytes, LogStream from) {
         if (from == LogStream.STDERR) {
-            stderr.write(bytes);
+            stderr.write(ByteBuffer.wrap(bytes));
         } else if (options.stdout()) {
-            stdout.write(bytes);
+            stdout.write(ByteBuffer.wrap(bytes));
         }
     }
 

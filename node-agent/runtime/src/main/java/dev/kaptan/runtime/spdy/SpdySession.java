@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.spdy;
 
+import java.nio.ByteBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -28,7 +29,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * One side of a SPDY/3.1 connection. Frames are encoded and decoded on the callers' threads, so a
  * slow reader slows the sender down. SPDY flow control is not implemented, because Kubernetes does
- * not use it. Any thread may send; only one at a time may receive.
+ * not use it. Any thread may send; only one at a time may receive. The buffers that it hands out
+ * have an array, and are reused after the call.
  */
 public final class SpdySession implements AutoCloseable {
 
@@ -37,7 +39,7 @@ public final class SpdySession implements AutoCloseable {
     /** Sends bytes to the peer; called by one thread at a time. */
     @FunctionalInterface
     public interface ByteSink {
-        void send(byte[] bytes) throws IOException;
+        void send(ByteBuffer bytes) throws IOException;
     }
 
     /** Receives the peer's frames. */
@@ -46,7 +48,7 @@ public final class SpdySession implements AutoCloseable {
         /** Called when the peer opens a stream. Header names are case-insensitive. */
         default void opened(int stream, Map<String, String> headers) throws IOException {}
 
-        void data(int stream, byte[] bytes) throws IOException;
+        void data(int stream, ByteBuffer bytes) throws IOException;
 
         /** Called when the peer has finished sending on this stream. */
         default void ended(int stream) throws IOException {}
@@ -60,6 +62,8 @@ public final class SpdySession implements AutoCloseable {
     private final ReentrantLock receiving = new ReentrantLock();
     private final EmbeddedChannel encoder = codec();
     private final EmbeddedChannel decoder = codec();
+    private ByteBuffer outgoing = ByteBuffer.allocate(0);
+    private ByteBuffer incoming = ByteBuffer.allocate(0);
     private int lastStream = -1;
     private volatile int lastPing;
 
@@ -100,7 +104,7 @@ public final class SpdySession implements AutoCloseable {
             int count = Math.min(MAX_DATA_FRAME_BYTES, length - sent);
             send(
                     new DefaultSpdyDataFrame(
-                            stream, Unpooled.copiedBuffer(bytes, offset + sent, count)));
+                            stream, Unpooled.wrappedBuffer(bytes, offset + sent, count)));
         }
     }
 
@@ -136,9 +140,8 @@ public final class SpdySession implements AutoCloseable {
             for (ByteBuf bytes = encoder.readOutbound();
                     bytes != null;
                     bytes = encoder.readOutbound()) {
-                byte[] copy = ByteBufUtil.getBytes(bytes);
-                bytes.release();
-                byteSink.send(copy);
+                outgoing = moved(bytes, outgoing);
+                byteSink.send(outgoing);
             }
         } finally {
             sending.unlock();
@@ -151,14 +154,14 @@ public final class SpdySession implements AutoCloseable {
      *
      * @return false once the peer has ended the session
      */
-    public boolean receive(byte[] bytes, int length, FrameListener frameListener)
+    public boolean receive(ByteBuffer bytes, FrameListener frameListener)
             throws IOException {
         receiving.lock();
         try {
             if (!decoder.isOpen()) {
                 return false;
             }
-            decode(Unpooled.copiedBuffer(bytes, 0, length));
+            decode(decoder.alloc().buffer(bytes.remaining()).writeBytes(bytes));
             for (Object frame = decoder.readInbound();
                     frame != null;
                     frame = decoder.readInbound()) {
@@ -166,6 +169,8 @@ public final class SpdySession implements AutoCloseable {
                     return false;
                 }
             }
+            // Netty drops the bytes that it has decoded only when no frame refers to them.
+            decoder.pipeline().fireChannelReadComplete();
             return true;
         } finally {
             receiving.unlock();
@@ -207,16 +212,23 @@ public final class SpdySession implements AutoCloseable {
         return lastPing > 0 && ping.id() % 2 == 0;
     }
 
-    private static void deliverData(SpdyDataFrame frame, FrameListener frameListener)
+    private void deliverData(SpdyDataFrame frame, FrameListener frameListener)
             throws IOException {
-        byte[] bytes = ByteBufUtil.getBytes(frame.content());
-        frame.release();
-        if (bytes.length > 0) {
-            frameListener.data(frame.streamId(), bytes);
+        incoming = moved(frame.content(), incoming);
+        if (incoming.hasRemaining()) {
+            frameListener.data(frame.streamId(), incoming);
         }
         if (frame.isLast()) {
             frameListener.ended(frame.streamId());
         }
+    }
+
+    /** Releases a buffer of Netty, and returns its bytes in the spare buffer or a larger one. */
+    private static ByteBuffer moved(ByteBuf bytes, ByteBuffer spare) {
+        int length = bytes.readableBytes();
+        var buffer = spare.capacity() < length ? ByteBuffer.allocate(length) : spare;
+        bytes.readBytes(buffer.array(), 0, length).release();
+        return buffer.clear().limit(length);
     }
 
     private static Map<String, String> headers(SpdyHeadersFrame frame) {

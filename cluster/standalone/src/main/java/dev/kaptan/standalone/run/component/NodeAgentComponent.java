@@ -71,7 +71,7 @@ final class NodeAgentComponent implements Component {
         var started =
                 NodeAgent.startEmbedded(
                         context, new StatusServlet(informers::unsynced, metrics::scrape), stop);
-        shared.gateway().endpoints().addNode(node, started.endpoint());
+        shared.gateway().endpoints().addNode(node, started.endpoint(), started::connect);
         agent = started;
         return Status.READY;
     }

@@ -30,7 +30,6 @@ public record AotCache(Installation installation) {
             List.of(
                     "-XX:TieredStopAtLevel=2",
                     "-XX:CompileThresholdScaling=5",
-                    "-XX:CompileCommand=quiet",
                     "-XX:CompileCommand=exclude,com.sun.crypto.provider.GaloisCounterMode*::*");
 
     private static final long TRAINING_HEAP_BYTES = 512L << 20;

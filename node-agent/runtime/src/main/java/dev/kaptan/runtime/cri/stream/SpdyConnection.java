@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri.stream;
 
+import java.nio.ByteBuffer;
 import dev.kaptan.runtime.http.EngineStream;
 import dev.kaptan.runtime.spdy.SpdySession;
 
@@ -9,14 +10,14 @@ import java.io.InputStream;
 /** The client side of an engine connection that was upgraded to SPDY/3.1. */
 final class SpdyConnection {
 
-    private static final int CHUNK_BYTES = 32 * 1024;
+    private static final int CHUNK_BYTES = 64 * 1024;
 
     private final EngineStream connection;
     private final SpdySession frames;
 
     SpdyConnection(EngineStream connection) {
         this.connection = connection;
-        this.frames = new SpdySession(bytes -> connection.out().write(bytes));
+        this.frames = new SpdySession(bytes -> connection.out().write(bytes.array(), 0, bytes.limit()));
     }
 
     SpdySession frames() {
@@ -32,7 +33,7 @@ final class SpdyConnection {
         byte[] buffer = new byte[CHUNK_BYTES];
         try (frames) {
             int count = in.read(buffer);
-            while (count >= 0 && frames.receive(buffer, count, receiver)) {
+            while (count >= 0 && frames.receive(ByteBuffer.wrap(buffer, 0, count), receiver)) {
                 count = in.read(buffer);
             }
         }

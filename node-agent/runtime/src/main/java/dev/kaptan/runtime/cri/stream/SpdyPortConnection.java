@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri.stream;
 
+import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.runtime.PortConnection;
@@ -65,11 +66,11 @@ final class SpdyPortConnection implements PortConnection {
 
     private final class ResponseReceiver implements SpdySession.FrameListener {
         @Override
-        public void data(int stream, byte[] bytes) {
+        public void data(int stream, ByteBuffer bytes) {
             if (stream == dataStream) {
                 responses.write(bytes);
             } else if (stream == errorStream) {
-                error.writeBytes(bytes);
+                error.write(bytes.array(), 0, bytes.limit());
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.cri.stream;
 
+import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
@@ -83,13 +84,13 @@ final class SpdyStreamSession implements StreamSession {
         }
     }
 
-    private void receive(int stream, byte[] bytes) {
+    private void receive(int stream, ByteBuffer bytes) {
         if (stream == stdoutStream) {
             stdout.write(bytes);
         } else if (stream == stderrStream) {
             stderr.write(bytes);
         } else if (stream == errorStream) {
-            error.writeBytes(bytes);
+            error.write(bytes.array(), 0, bytes.limit());
         }
     }
 
