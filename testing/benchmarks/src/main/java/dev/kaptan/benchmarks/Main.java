@@ -1,5 +1,6 @@
 package dev.kaptan.benchmarks;
 
+import dev.kaptan.benchmarks.servers.StreamsBenchmark;
 import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
 import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
@@ -37,6 +38,7 @@ import picocli.CommandLine.ScopeType;
             RehearsalBenchmark.class,
             FirstPodBenchmark.class,
             NodeAgentBenchmark.class,
+            StreamsBenchmark.class,
             FailoverBenchmark.class,
             CheckoutBenchmark.class,
             ApiServerComparisonBenchmark.class,

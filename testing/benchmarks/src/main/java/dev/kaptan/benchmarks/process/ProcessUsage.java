@@ -48,6 +48,15 @@ public record ProcessUsage(long pid) {
         return megabytes("VmHWM");
     }
 
+    /** Makes the present resident set size the peak. */
+    public void resetPeak() {
+        try {
+            Files.writeString(Path.of("/proc", Long.toString(pid), "clear_refs"), "5");
+        } catch (IOException ended) {
+            throw new UncheckedIOException(ended);
+        }
+    }
+
     /** The reachable objects of a JVM. */
     public record LiveHeap(long objects, long bytes) {}
 

@@ -16,7 +16,7 @@ record KaptanServer(KaptanLauncher launcher, String engine) implements ServerUnd
 
     @Override
     public ApiServerEndpoint start() throws IOException, InterruptedException {
-        launcher.run("up", "--engine=" + engine);
+        launcher.run("up", "--engine=" + engine, "--set=kaptan.agent.container-log-max-size=20g");
         return ApiServerEndpoint.of(launcher.port(), launcher.data().resolve("kubeconfig"));
     }
 

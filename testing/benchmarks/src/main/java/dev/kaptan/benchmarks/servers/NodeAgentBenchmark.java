@@ -33,7 +33,6 @@ import java.util.stream.IntStream;
         description = "Short Pods and probes, beside the kubelet and kube-proxy (root)")
 public final class NodeAgentBenchmark implements Benchmark {
 
-    private static final String PODS = "/api/v1/namespaces/default/pods";
     private static final String SHORT_POD =
             """
             {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":{"restartPolicy":"Never",
@@ -48,7 +47,6 @@ public final class NodeAgentBenchmark implements Benchmark {
               "livenessProbe":{"httpGet":{"port":80},"periodSeconds":%3$d,"timeoutSeconds":10},
               "readinessProbe":{"httpGet":{"port":80},"periodSeconds":%3$d,"timeoutSeconds":10}}]}}
             """;
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private record Result(MeasurementSample seconds, double cpuPercent) {}
 
@@ -110,11 +108,11 @@ public final class NodeAgentBenchmark implements Benchmark {
         for (int i = 0; i < seconds.length; i++) {
             var name = "short-" + i;
             long begin = System.nanoTime();
-            cluster.post(PODS, SHORT_POD.formatted(name, busybox, BuiltInImage.HELLO.reference()));
-            await(cluster, name, pod -> "Succeeded".equals(pod.getStatus().getPhase()));
+            cluster.post(RunningCluster.PODS, SHORT_POD.formatted(name, busybox, BuiltInImage.HELLO.reference()));
+            cluster.awaitPod(name, pod -> "Succeeded".equals(pod.getStatus().getPhase()));
             seconds[i] = RunningCluster.secondsSince(begin);
         }
-        deletePods(cluster);
+        cluster.deletePods();
         return MeasurementSample.of(Arrays.copyOfRange(seconds, 1, seconds.length));
     }
 
@@ -122,14 +120,14 @@ public final class NodeAgentBenchmark implements Benchmark {
         var names = IntStream.range(0, probedPods).mapToObj(i -> "probed-" + i).toList();
         names.forEach(name ->
                 cluster.post(
-                        PODS, PROBED_POD.formatted(name, BuiltInImage.HELLO.reference(), period)));
-        names.forEach(name -> await(cluster, name, Readiness::isPodReady));
+                        RunningCluster.PODS, PROBED_POD.formatted(name, BuiltInImage.HELLO.reference(), period)));
+        names.forEach(name -> cluster.awaitPod(name, Readiness::isPodReady));
         double percent =
                 cpuPercent(
                         cluster.server() instanceof UpstreamNode upstream
                                 ? upstream.startKubeProxy()
                                 : cluster.server().processes());
-        deletePods(cluster);
+        cluster.deletePods();
         return percent;
     }
 
@@ -140,22 +138,5 @@ public final class NodeAgentBenchmark implements Benchmark {
         return 100
                 * (processes.stream().mapToDouble(ProcessUsage::cpuSeconds).sum() - before)
                 / window;
-    }
-
-    private static void await(RunningCluster cluster, String name, Predicate<Pod> condition) {
-        cluster.client()
-                .pods()
-                .inNamespace("default")
-                .withName(name)
-                .waitUntilCondition(
-                        pod -> pod != null && condition.test(pod),
-                        TIMEOUT.toSeconds(),
-                        TimeUnit.SECONDS);
-    }
-
-    private static void deletePods(RunningCluster cluster) throws InterruptedException {
-        cluster.client().pods().inNamespace("default").delete();
-        RunningCluster.await(
-                "the Pods' deletion", Duration.ofSeconds(1), () -> cluster.isEmpty(PODS + "?"));
     }
 }

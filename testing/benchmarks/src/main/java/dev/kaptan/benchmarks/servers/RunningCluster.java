@@ -1,5 +1,8 @@
 package dev.kaptan.benchmarks.servers;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkDeployments;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
@@ -16,6 +19,8 @@ import java.util.function.BooleanSupplier;
 
 /** An administrator's clients of a started control plane. Closing it leaves the cluster running. */
 final class RunningCluster implements AutoCloseable {
+
+    static final String PODS = "/api/v1/namespaces/default/pods";
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -65,6 +70,10 @@ final class RunningCluster implements AutoCloseable {
 
     ApiServerEndpoint endpoint() {
         return endpoint;
+    }
+
+    Path kubeconfig() {
+        return kubeconfig;
     }
 
     KubernetesClient client() {
@@ -117,6 +126,21 @@ final class RunningCluster implements AutoCloseable {
         if (client.raw(path, "POST", body) == null) {
             throw new IllegalStateException(path + " was not found");
         }
+    }
+
+    void awaitPod(String name, Predicate<Pod> condition) {
+        client.pods()
+                .inNamespace("default")
+                .withName(name)
+                .waitUntilCondition(
+                        pod -> pod != null && condition.test(pod),
+                        TIMEOUT.toSeconds(),
+                        TimeUnit.SECONDS);
+    }
+
+    void deletePods() throws InterruptedException {
+        client.pods().inNamespace("default").delete();
+        await("the Pods' deletion", Duration.ofSeconds(1), () -> isEmpty(PODS + "?"));
     }
 
     /** Returns whether a list request with a query finds no object. */

@@ -54,6 +54,9 @@ record UpstreamNode(UpstreamControlPlane plane, String cgroup, Path plugins)
             resolvConf: ""
             evictionHard: {memory.available: 100Mi}
             imageGCHighThresholdPercent: 100
+            containerLogMaxSize: 20Gi
+            authentication: {anonymous: {enabled: true}}
+            authorization: {mode: AlwaysAllow}
             """;
 
     /**
@@ -69,6 +72,11 @@ record UpstreamNode(UpstreamControlPlane plane, String cgroup, Path plugins)
                     "the kubelet would change this host: run this in testing/benchmarks/isolate");
         }
         return plane -> new UpstreamNode(plane, cgroup, Path.of(plugins));
+    }
+
+    /** Returns the API server and the kubelet, which follow containerd and etcd. */
+    List<ProcessUsage> streamingProcesses() {
+        return List.of(processes().get(2), processes().getLast());
     }
 
     /** Starts kube-proxy beside the running kubelet, and returns the two processes. */

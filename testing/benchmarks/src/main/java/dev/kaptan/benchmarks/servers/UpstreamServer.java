@@ -75,6 +75,7 @@ final class UpstreamServer implements ServerUnderTest {
             "--bind-address=" + address,
             "--advertise-address=" + address,
             "--endpoint-reconciler-type=none",
+            "--kubelet-preferred-address-types=InternalIP",
             "--secure-port=" + port,
             "--tls-cert-file=" + pki.resolve("apiserver.crt"),
             "--tls-private-key-file=" + pki.resolve("apiserver.key"),
