@@ -1,7 +1,6 @@
 package dev.kaptan.api.model.builtin.cluster;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.meta.ObjectMetaValidation;
@@ -11,7 +10,6 @@ import dev.kaptan.api.model.validation.Field;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Locale;
@@ -139,13 +137,7 @@ public final class PodCertificateRequestStrategy extends StatusStrategy {
     }
 
     @Override
-    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        super.prepareForStatusUpdate(object, old);
-        KindStrategySupport.restoreMetadata(object, old);
-    }
-
-    @Override
-    public List<String> resetFields(String subresource) {
-        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    protected boolean statusUpdateKeepsMetadata() {
+        return true;
     }
 }

@@ -1,14 +1,9 @@
 package dev.kaptan.api.model.builtin.cluster;
 
-import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** The strategy for StorageVersionMigrations (KEP-4192). */
 public final class StorageVersionMigrationStrategy extends StatusStrategy {
@@ -60,13 +55,7 @@ public final class StorageVersionMigrationStrategy extends StatusStrategy {
     }
 
     @Override
-    public List<String> resetFields(String subresource) {
-        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
-    }
-
-    @Override
-    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        super.prepareForStatusUpdate(object, old);
-        KindStrategySupport.restoreMetadata(object, old);
+    protected boolean statusUpdateKeepsMetadata() {
+        return true;
     }
 }

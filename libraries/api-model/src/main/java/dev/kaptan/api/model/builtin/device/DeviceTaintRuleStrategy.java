@@ -1,15 +1,10 @@
 package dev.kaptan.api.model.builtin.device;
 
 import dev.kaptan.api.model.builtin.claim.VolumeSourceValidation;
-import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
-
-import java.util.List;
 
 /** The strategy for DeviceTaintRules (KEP-5055). */
 public final class DeviceTaintRuleStrategy extends SpecStatusStrategy {
@@ -36,14 +31,8 @@ public final class DeviceTaintRuleStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public void prepareForStatusUpdate(ObjectNode rule, ObjectNode old) {
-        super.prepareForStatusUpdate(rule, old);
-        KindStrategySupport.restoreMetadata(rule, old);
-    }
-
-    @Override
-    public List<String> resetFields(String subresource) {
-        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    protected boolean statusUpdateKeepsMetadata() {
+        return true;
     }
 
     @Override

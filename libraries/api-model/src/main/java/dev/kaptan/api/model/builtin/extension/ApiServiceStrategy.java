@@ -1,7 +1,6 @@
 package dev.kaptan.api.model.builtin.extension;
 
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
@@ -38,14 +37,8 @@ public final class ApiServiceStrategy extends StatusStrategy {
     }
 
     @Override
-    public void prepareForStatusUpdate(ObjectNode apiService, ObjectNode old) {
-        KindStrategySupport.restoreField(apiService, old, "spec");
-        KindStrategySupport.restoreMetadata(apiService, old);
-    }
-
-    @Override
-    public List<String> resetFields(String subresource) {
-        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    protected boolean statusUpdateKeepsMetadata() {
+        return true;
     }
 
     @Override

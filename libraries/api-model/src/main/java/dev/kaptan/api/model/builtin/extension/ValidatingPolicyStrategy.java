@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.builtin.extension;
 
-import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.SpecStatusStrategy;
 import dev.kaptan.api.model.meta.ConditionValidation;
 import dev.kaptan.api.model.names.NameValidation;
@@ -75,9 +74,8 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
     }
 
     @Override
-    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        super.prepareForStatusUpdate(object, old);
-        KindStrategySupport.restoreMetadata(object, old);
+    protected boolean statusUpdateKeepsMetadata() {
+        return true;
     }
 
     @Override
@@ -103,11 +101,6 @@ public final class ValidatingPolicyStrategy extends SpecStatusStrategy {
                     "invalid JSONPath: unrecognized character in action: U+%04X '%c'"
                             .formatted(first, first));
         }
-    }
-
-    @Override
-    public List<String> resetFields(String subresource) {
-        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
     }
 
     @Override

@@ -1,12 +1,9 @@
 package dev.kaptan.api.model.builtin.volume;
 
 import dev.kaptan.api.model.builtin.claim.PersistentVolumeClaimValidation;
-import dev.kaptan.api.model.kind.KindStrategySupport;
 import dev.kaptan.api.model.kind.StatusStrategy;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.validation.Field;
-
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 
@@ -55,14 +52,8 @@ public final class VolumeAttachmentStrategy extends StatusStrategy {
     }
 
     @Override
-    public void prepareForStatusUpdate(ObjectNode object, ObjectNode old) {
-        super.prepareForStatusUpdate(object, old);
-        KindStrategySupport.restoreMetadata(object, old);
-    }
-
-    @Override
-    public List<String> resetFields(String subresource) {
-        return subresource.isEmpty() ? List.of() : List.of("metadata", "spec");
+    protected boolean statusUpdateKeepsMetadata() {
+        return true;
     }
 
     @Override
