@@ -92,7 +92,7 @@
   cases: '^generated .*/(fileKeyRef|env|valueFrom)'
   values: 'fileKeyRef\.optional: upstream false|^code: upstream 200, Kaptan 422 \[causes\.spec]|managedFields'
 - area: API requests
-  difference: The status of a DeviceTaintRule can be shown as a Table, and nobody owns a defaulted `timeAdded`.
+  difference: The status of a DeviceTaintRule can be shown as a Table, and no field manager owns a defaulted `timeAdded`.
   reason: An artifact of upstream, whose status endpoint of that kind has no table converter, and which reads the clock while it decodes.
   releases: ["1.37"]
   cases: ^generated DeviceTaintRule/

@@ -40,7 +40,7 @@ final class MountReader {
         return List.copyOf(missing);
     }
 
-    /** Returns whether a mount only keeps what a node would otherwise fetch or store anew. */
+    /** Returns whether a mount only keeps what a node would otherwise fetch or store again. */
     static boolean isState(Path target) {
         return isIn(STATE, target)
                 || List.of("/var/lib/kubelet", "/var/lib/rancher/k3s").contains(target.toString());

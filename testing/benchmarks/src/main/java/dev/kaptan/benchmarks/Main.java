@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks;
 
-import dev.kaptan.benchmarks.servers.StreamsBenchmark;
 import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
 import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
@@ -17,6 +16,7 @@ import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
 import dev.kaptan.benchmarks.servers.NodeAgentBenchmark;
 import dev.kaptan.benchmarks.servers.RehearsalBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
+import dev.kaptan.benchmarks.servers.StreamsBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
 import picocli.CommandLine;

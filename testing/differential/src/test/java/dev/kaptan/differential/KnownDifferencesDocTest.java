@@ -21,7 +21,7 @@ class KnownDifferencesDocTest {
 
 <!-- Generated from testing/differential/accepted-differences.yaml with -Dkaptan.rewrite=golden. -->
 
-A test suite sends the same requests to Kaptan and to Kubernetes 1.34 and 1.37, runs the same Pods on both, and fails on any difference that is not listed here. Of an error message, it compares the first line without the lists and objects that it shows. [`accepted-differences.yaml`](../../testing/differential/accepted-differences.yaml) has the reason for each.
+A test suite sends the same requests to Kaptan and to Kubernetes 1.34 and 1.37, runs the same Pods on Kaptan and on 1.34, and fails on any difference that is not listed here. Of an error message, it compares the first line without the lists and objects that it shows. [`accepted-differences.yaml`](../../testing/differential/accepted-differences.yaml) has the reason for each.
 """;
 
     @Test

@@ -7,6 +7,7 @@ import dev.kaptan.api.engine.server.exchange.AuditRecorder;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.status.Status;
 import dev.kaptan.gateway.audit.AuditPolicy.RequestAuditConfig;
+import dev.kaptan.helpers.time.GoTimestamps;
 import dev.kaptan.plugin.authentication.User;
 import dev.kaptan.plugin.authorization.RequestInfo;
 
@@ -17,15 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /** The audit context of one request. It emits an event for each stage that the policy selects. */
 final class AuditedRequest implements AuditRecorder {
-
-    private static final DateTimeFormatter MICROS =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private final AuditRequestInfo requestInfo;
     private final RequestAuditConfig auditConfig;
@@ -161,8 +157,8 @@ final class AuditedRequest implements AuditRecorder {
             set(event, "requestObject", requestObject);
             set(event, "responseObject", responseObject);
         }
-        event.put("requestReceivedTimestamp", MICROS.format(requestInfo.received()));
-        event.put("stageTimestamp", MICROS.format(Instant.now(clock)));
+        event.put("requestReceivedTimestamp", GoTimestamps.MICROS.format(requestInfo.received()));
+        event.put("stageTimestamp", GoTimestamps.MICROS.format(Instant.now(clock)));
         var added = annotations.values();
         if (!added.isEmpty()) {
             ObjectNode named = event.putObject("annotations");

@@ -1,13 +1,13 @@
 package dev.kaptan.gateway.node;
 
-import java.io.Closeable;
-import dev.kaptan.service.inprocess.InProcessEndpoint;
 import dev.kaptan.service.http.KeepAliveProbes;
 import dev.kaptan.service.httpclient.Http1Response;
+import dev.kaptan.service.inprocess.InProcessEndpoint;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -24,7 +24,8 @@ public final class LocalEndpoints {
     private final Map<String, Supplier<InProcessEndpoint.Response>> components =
             new ConcurrentHashMap<>();
 
-    private record Node(InProcessEndpoint endpoint, Supplier<InProcessEndpoint.Connection> streams) {}
+    private record Node(
+            InProcessEndpoint endpoint, Supplier<InProcessEndpoint.Connection> streams) {}
 
     /** Nodes without an agent, and what responds in its place. */
     private record Simulation(Predicate<String> nodes, BackendForwarder kubelets) {}
@@ -57,7 +58,10 @@ public final class LocalEndpoints {
     /**
      * @param streams opens a connection for logs, exec, attach and port-forward
      */
-    public void addNode(String name, InProcessEndpoint endpoint, Supplier<InProcessEndpoint.Connection> streams) {
+    public void addNode(
+            String name,
+            InProcessEndpoint endpoint,
+            Supplier<InProcessEndpoint.Connection> streams) {
         nodes.put(name, new Node(endpoint, streams));
     }
 

@@ -40,7 +40,8 @@ public final class NodeStreamConnector {
     private final LongRunningTracker longRunning;
 
     /** Creates a connector. {@code tls} is null if the gateway has no kubelet credentials. */
-    public NodeStreamConnector(LocalEndpoints local, @Nullable SSLContext tls, LongRunningTracker longRunning) {
+    public NodeStreamConnector(
+            LocalEndpoints local, @Nullable SSLContext tls, LongRunningTracker longRunning) {
         this.local = local;
         this.tls = tls;
         this.longRunning = longRunning;

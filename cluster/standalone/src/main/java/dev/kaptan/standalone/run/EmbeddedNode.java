@@ -199,9 +199,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
         LongRunningTracker uncounted = _ -> () -> {};
         var none = new LocalEndpoints();
         var streams = new NodeStreamConnector(none, tls, uncounted);
-        var proxies =
-                new ProxyRequestForwarder(
-                        none, tls, TlsContexts.insecure(), uncounted);
+        var proxies = new ProxyRequestForwarder(none, tls, TlsContexts.insecure(), uncounted);
         return (target, exchange) -> {
             switch (target) {
                 case ApiResponse.NodeStream stream -> streams.connect(stream, exchange);

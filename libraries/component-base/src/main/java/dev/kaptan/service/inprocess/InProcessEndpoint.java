@@ -1,10 +1,10 @@
 package dev.kaptan.service.inprocess;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.Closeable;
 import java.io.InputStream;
 import java.io.OutputStream;
-import org.jspecify.annotations.Nullable;
-
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 

@@ -211,7 +211,7 @@ public record GoUrl(
     }
 
     /**
-     * Returns the path as it was written if that is well escaped, and otherwise escapes it anew.
+     * Returns the path as it was written if that is well escaped, and otherwise escapes it again.
      */
     public String escapedPath() {
         if (!NOT_IN_PATH.matcher(rawPath).find()) {

@@ -1,6 +1,5 @@
 package dev.kaptan.agent.assembly;
 
-import dev.kaptan.agent.server.InProcessKubeletServer;
 import dev.kaptan.agent.api.NodePodSource;
 import dev.kaptan.agent.config.AgentProperties;
 import dev.kaptan.agent.eviction.EvictionManager;
@@ -14,6 +13,7 @@ import dev.kaptan.agent.node.NodeInfoCollector;
 import dev.kaptan.agent.node.NodeReservation;
 import dev.kaptan.agent.node.NodeSettings;
 import dev.kaptan.agent.node.NodeStatusReporter;
+import dev.kaptan.agent.server.InProcessKubeletServer;
 import dev.kaptan.agent.server.KubeletApiSources;
 import dev.kaptan.agent.server.LazyKubeletServer;
 import dev.kaptan.agent.shutdown.NodeShutdownManager;

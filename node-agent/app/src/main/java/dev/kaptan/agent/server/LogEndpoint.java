@@ -1,8 +1,5 @@
 package dev.kaptan.agent.server;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import dev.kaptan.agent.lookup.PodOrContainerLookupException;
 import dev.kaptan.runtime.ContainerRuntime;
 import dev.kaptan.runtime.LogOptions;
@@ -20,6 +17,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Serves {@code /containerLogs}, which returns or streams the log of a container. */
 final class LogEndpoint {
@@ -34,7 +34,8 @@ final class LogEndpoint {
     LogEndpoint(ContainerResolver targets, ContainerRuntime runtime, Executor threads) {
         this.targets = targets;
         this.runtime = runtime;
-        this.flushDelay = CompletableFuture.delayedExecutor(FLUSH_MILLIS, TimeUnit.MILLISECONDS, threads);
+        this.flushDelay =
+                CompletableFuture.delayedExecutor(FLUSH_MILLIS, TimeUnit.MILLISECONDS, threads);
     }
 
     /**
@@ -55,14 +56,11 @@ final class LogEndpoint {
         response.setContentType("text/plain");
         response.flushBuffer();
         try (var disconnectDetector =
-                ClientDisconnectDetector.of(
-                        ServletContextRequest.getServletContextRequest(request),
-                        Thread.currentThread()::interrupt);
- var out = new DelayedFlushStream(response.getOutputStream(), flushDelay)) {
-            runtime.readLogs(
-                    target.container().id(),
-                    options,
-                    (bytes, stream) -> out.write(bytes));
+                        ClientDisconnectDetector.of(
+                                ServletContextRequest.getServletContextRequest(request),
+                                Thread.currentThread()::interrupt);
+                var out = new DelayedFlushStream(response.getOutputStream(), flushDelay)) {
+            runtime.readLogs(target.container().id(), options, (bytes, stream) -> out.write(bytes));
         } catch (InterruptedException e) {
             log.debug("The client stopped reading the log of {}/{}", path.get(1), path.get(2));
         }

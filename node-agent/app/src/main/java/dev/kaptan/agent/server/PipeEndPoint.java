@@ -66,7 +66,8 @@ final class PipeEndPoint extends AbstractEndPoint {
         public void write(byte[] bytes, int offset, int length) {
             for (int done = 0; done < length; done += SLICE_BYTES) {
                 requests.write(
-                        ByteBuffer.wrap(bytes, offset + done, Math.min(SLICE_BYTES, length - done)));
+                        ByteBuffer.wrap(
+                                bytes, offset + done, Math.min(SLICE_BYTES, length - done)));
                 wake();
             }
         }

@@ -16,7 +16,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -109,10 +108,7 @@ final class WebSocketEndpoint {
             throws IOException {
         PortForwarder.PortDialer dialer = port -> runtime.openPort(sandbox, port);
         if (SpdyPortForwarder.TUNNELLED.equals(client.protocol())) {
-            return new SpdyPortForwarder(
-                    dialer,
-                    new SpdySession(client::sendBinary),
-                    threads);
+            return new SpdyPortForwarder(dialer, new SpdySession(client::sendBinary), threads);
         }
         var protocol = ChannelProtocol.of(client.protocol());
         return WebSocketPortForwarder.start(

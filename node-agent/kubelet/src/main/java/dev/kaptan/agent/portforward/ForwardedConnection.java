@@ -1,6 +1,5 @@
 package dev.kaptan.agent.portforward;
 
-import java.nio.ByteBuffer;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.PortConnection;
 import dev.kaptan.runtime.adapter.BoundedPipe;
@@ -11,6 +10,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 

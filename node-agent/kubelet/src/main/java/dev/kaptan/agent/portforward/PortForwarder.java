@@ -3,9 +3,6 @@ package dev.kaptan.agent.portforward;
 import dev.kaptan.agent.remotecommand.ClientStreamHandler;
 import dev.kaptan.runtime.PortConnection;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
-
 /** Handles the forwarded connections of one client. */
 public interface PortForwarder extends ClientStreamHandler {
 

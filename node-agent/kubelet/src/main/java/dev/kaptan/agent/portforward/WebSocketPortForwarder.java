@@ -1,8 +1,8 @@
 package dev.kaptan.agent.portforward;
 
-import dev.kaptan.agent.remotecommand.ChannelFrameWriter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kaptan.agent.remotecommand.ChannelFrameWriter;
 import dev.kaptan.agent.remotecommand.ChannelProtocol;
 
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Forwards one connection for each requested port using {@code v4.channel.k8s.io}. For the nth
@@ -27,8 +26,7 @@ public final class WebSocketPortForwarder implements PortForwarder {
     private final List<ForwardedConnection> connections = new ArrayList<>();
     private final AtomicInteger open;
 
-    private WebSocketPortForwarder(
-            int ports, ChannelFrameWriter client, Runnable onFinished) {
+    private WebSocketPortForwarder(int ports, ChannelFrameWriter client, Runnable onFinished) {
         this.client = client;
         this.onFinished = onFinished;
         this.open = new AtomicInteger(ports);
@@ -47,7 +45,9 @@ public final class WebSocketPortForwarder implements PortForwarder {
             Runnable onFinished,
             ExecutorService threads)
             throws IOException {
-        var forwards = new WebSocketPortForwarder(ports.size(), new ChannelFrameWriter(protocol, client), onFinished);
+        var forwards =
+                new WebSocketPortForwarder(
+                        ports.size(), new ChannelFrameWriter(protocol, client), onFinished);
         for (int port : ports) {
             int channel = 2 * forwards.connections.size();
             var bytes = new byte[] {(byte) port, (byte) (port >> 8)};

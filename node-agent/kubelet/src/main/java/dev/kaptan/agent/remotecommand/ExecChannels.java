@@ -6,10 +6,8 @@ import dev.kaptan.runtime.ExecResult;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** Sends a command's output and exit status to its client. */
 public final class ExecChannels {

@@ -1,6 +1,5 @@
 package dev.kaptan.agent.remotecommand;
 
-import java.util.Arrays;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.StreamSession;
 
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -97,7 +97,8 @@ public final class RemoteCommandSession {
                 session.stdin().write(data.array(), start, data.remaining());
                 session.stdin().flush();
             }
-            case ExecChannels.RESIZE -> resize(Arrays.copyOfRange(data.array(), start, start + data.remaining()));
+            case ExecChannels.RESIZE ->
+                    resize(Arrays.copyOfRange(data.array(), start, start + data.remaining()));
             case ExecChannels.CLOSE -> {
                 if (data.remaining() == 1 && data.get() == ExecChannels.STDIN) {
                     session.closeStdin();

@@ -159,7 +159,8 @@ public final class SpdyExecHandler implements ClientStreamHandler {
         public void ended(int stream) throws IOException {
             var running = command;
             if (running != null && isOf(ExecChannels.STDIN, stream)) {
-                running.received(ExecChannels.CLOSE, ByteBuffer.wrap(new byte[] {ExecChannels.STDIN}));
+                running.received(
+                        ExecChannels.CLOSE, ByteBuffer.wrap(new byte[] {ExecChannels.STDIN}));
             }
         }
 

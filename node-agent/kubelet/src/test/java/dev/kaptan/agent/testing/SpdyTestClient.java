@@ -1,6 +1,5 @@
 package dev.kaptan.agent.testing;
 
-import java.nio.ByteBuffer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.kaptan.runtime.spdy.SpdySession;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +35,9 @@ public final class SpdyTestClient implements AutoCloseable {
 
     private SpdyTestClient(SSLSocket socket, String request) throws IOException {
         this.socket = socket;
-        this.frames = new SpdySession(bytes -> socket.getOutputStream().write(bytes.array(), 0, bytes.limit()));
+        this.frames =
+                new SpdySession(
+                        bytes -> socket.getOutputStream().write(bytes.array(), 0, bytes.limit()));
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write(request.getBytes(ISO_8859_1));
         this.head = head(socket.getInputStream());

@@ -30,7 +30,7 @@ import java.util.function.BiFunction;
 /**
  * The logins of Docker's {@code config.json} and of its <a
  * href="https://github.com/docker/docker-credential-helpers">credential helpers</a>. Each call
- * reads them anew. A file that is missing or malformed has none.
+ * reads them again. A file that is missing or malformed has none.
  *
  * @param helpers runs a command with an input
  */

@@ -1,6 +1,5 @@
 package dev.kaptan.runtime.docker;
 
-import java.nio.ByteBuffer;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.LogSink.LogStream;
 import dev.kaptan.runtime.StreamOptions;
@@ -14,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
 /** A session over an upgraded connection; a dedicated thread demultiplexes the streams. */

@@ -35,7 +35,7 @@ final class AptPackageFetcher {
 
     private static final int STEP = 20;
 
-    /** apt's own timeout applies anew to each file and each retry. */
+    /** apt's own timeout applies separately to each file and each retry. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
 
     private static final ProcessResult STALLED =

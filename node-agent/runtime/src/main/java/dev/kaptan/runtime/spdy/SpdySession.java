@@ -1,8 +1,6 @@
 package dev.kaptan.runtime.spdy;
 
-import java.nio.ByteBuffer;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.spdy.DefaultSpdyDataFrame;
@@ -22,6 +20,7 @@ import io.netty.handler.codec.spdy.SpdySynStreamFrame;
 import io.netty.handler.codec.spdy.SpdyVersion;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -154,8 +153,7 @@ public final class SpdySession implements AutoCloseable {
      *
      * @return false once the peer has ended the session
      */
-    public boolean receive(ByteBuffer bytes, FrameListener frameListener)
-            throws IOException {
+    public boolean receive(ByteBuffer bytes, FrameListener frameListener) throws IOException {
         receiving.lock();
         try {
             if (!decoder.isOpen()) {
@@ -212,8 +210,7 @@ public final class SpdySession implements AutoCloseable {
         return lastPing > 0 && ping.id() % 2 == 0;
     }
 
-    private void deliverData(SpdyDataFrame frame, FrameListener frameListener)
-            throws IOException {
+    private void deliverData(SpdyDataFrame frame, FrameListener frameListener) throws IOException {
         incoming = moved(frame.content(), incoming);
         if (incoming.hasRemaining()) {
             frameListener.data(frame.streamId(), incoming);

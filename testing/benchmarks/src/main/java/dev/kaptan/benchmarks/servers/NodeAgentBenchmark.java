@@ -7,7 +7,6 @@ import dev.kaptan.benchmarks.process.ProcessUsage;
 import dev.kaptan.benchmarks.servers.TargetTable.Target;
 import dev.kaptan.runtime.builtin.BuiltInImage;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 
 import picocli.CommandLine.Command;
@@ -19,8 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -108,7 +105,9 @@ public final class NodeAgentBenchmark implements Benchmark {
         for (int i = 0; i < seconds.length; i++) {
             var name = "short-" + i;
             long begin = System.nanoTime();
-            cluster.post(RunningCluster.PODS, SHORT_POD.formatted(name, busybox, BuiltInImage.HELLO.reference()));
+            cluster.post(
+                    RunningCluster.PODS,
+                    SHORT_POD.formatted(name, busybox, BuiltInImage.HELLO.reference()));
             cluster.awaitPod(name, pod -> "Succeeded".equals(pod.getStatus().getPhase()));
             seconds[i] = RunningCluster.secondsSince(begin);
         }
@@ -120,7 +119,8 @@ public final class NodeAgentBenchmark implements Benchmark {
         var names = IntStream.range(0, probedPods).mapToObj(i -> "probed-" + i).toList();
         names.forEach(name ->
                 cluster.post(
-                        RunningCluster.PODS, PROBED_POD.formatted(name, BuiltInImage.HELLO.reference(), period)));
+                        RunningCluster.PODS,
+                        PROBED_POD.formatted(name, BuiltInImage.HELLO.reference(), period)));
         names.forEach(name -> cluster.awaitPod(name, Readiness::isPodReady));
         double percent =
                 cpuPercent(

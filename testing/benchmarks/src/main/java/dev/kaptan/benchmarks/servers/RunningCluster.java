@@ -1,13 +1,11 @@
 package dev.kaptan.benchmarks.servers;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import dev.kaptan.benchmarks.kubernetes.BenchmarkDeployments;
 import dev.kaptan.client.connect.Credentials;
 import dev.kaptan.client.connect.KubernetesClientFactory;
 import dev.kaptan.helpers.time.Deadline;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -15,7 +13,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** An administrator's clients of a started control plane. Closing it leaves the cluster running. */
 final class RunningCluster implements AutoCloseable {

@@ -1,6 +1,5 @@
 package dev.kaptan.benchmarks.servers;
 
-import java.util.Objects;
 import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.ProcessUsage;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Moves data through kubectl on a new cluster, so the first transfers include compiling their code.

@@ -13,6 +13,7 @@ import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.selector.FieldSelector;
 import dev.kaptan.api.model.selector.LabelSelector;
 import dev.kaptan.api.model.status.ApiException;
+import dev.kaptan.helpers.time.GoTimestamps;
 import dev.kaptan.service.Sha256;
 
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -46,8 +45,6 @@ public final class IdentityLease implements Runnable {
     private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
     private static final Duration DURATION = Duration.ofHours(1);
     private static final Duration RENEWAL = Duration.ofSeconds(10);
-    private static final DateTimeFormatter MICROS =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private final ServedResource leases;
     private final WritePipeline pipeline;
@@ -123,7 +120,7 @@ public final class IdentityLease implements Runnable {
         Json.ensureObject(lease, "spec")
                 .put("holderIdentity", holder)
                 .put("leaseDurationSeconds", (int) DURATION.toSeconds())
-                .put("renewTime", MICROS.format(now));
+                .put("renewTime", GoTimestamps.MICROS.format(now));
         return lease;
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 
 import dev.kaptan.api.model.json.Json;
+import dev.kaptan.helpers.time.GoTimestamps;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 
 /**
  * Encodes and decodes protobuf messages whose JSON form is a scalar or raw JSON, such as {@code
@@ -26,8 +25,6 @@ final class ScalarMessageCodec {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String META = "k8s.io.apimachinery.pkg.apis.meta.v1.";
-    private static final DateTimeFormatter MICROS =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
     private static final String WHOLE_SECONDS = "2026-01-01T00:00:00Z";
     private static final long SECONDS_PER_DAY = 86_400;
@@ -55,7 +52,9 @@ final class ScalarMessageCodec {
             case META + "Time" ->
                     content.empty() ? null : JSON.stringNode(content.time().toString());
             case META + "MicroTime" ->
-                    content.empty() ? null : JSON.stringNode(MICROS.format(content.time()));
+                    content.empty()
+                            ? null
+                            : JSON.stringNode(GoTimestamps.MICROS.format(content.time()));
             case "k8s.io.apimachinery.pkg.util.intstr.IntOrString" ->
                     content.first == 0
                             ? JSON.numberNode((int) content.second)

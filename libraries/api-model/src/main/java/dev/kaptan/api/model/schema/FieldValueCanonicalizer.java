@@ -25,8 +25,6 @@ public final class FieldValueCanonicalizer {
 
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'");
-    private static final DateTimeFormatter MICROS =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'");
 
     private static final Instant ZERO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
@@ -122,7 +120,7 @@ public final class FieldValueCanonicalizer {
                 switch (type) {
                     case "Quantity" -> Quantity.parse(text).toString();
                     case "Time" -> time(text, SECONDS);
-                    case "MicroTime" -> time(text, MICROS);
+                    case "MicroTime" -> time(text, GoTimestamps.MICROS);
                     default -> text;
                 };
         return text(value, canonical);

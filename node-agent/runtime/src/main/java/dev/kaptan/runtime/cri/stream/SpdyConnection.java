@@ -1,11 +1,11 @@
 package dev.kaptan.runtime.cri.stream;
 
-import java.nio.ByteBuffer;
 import dev.kaptan.runtime.http.EngineStream;
 import dev.kaptan.runtime.spdy.SpdySession;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 
 /** The client side of an engine connection that was upgraded to SPDY/3.1. */
 final class SpdyConnection {
@@ -17,7 +17,8 @@ final class SpdyConnection {
 
     SpdyConnection(EngineStream connection) {
         this.connection = connection;
-        this.frames = new SpdySession(bytes -> connection.out().write(bytes.array(), 0, bytes.limit()));
+        this.frames =
+                new SpdySession(bytes -> connection.out().write(bytes.array(), 0, bytes.limit()));
     }
 
     SpdySession frames() {

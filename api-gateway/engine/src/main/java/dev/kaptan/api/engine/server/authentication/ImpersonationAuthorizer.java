@@ -30,7 +30,7 @@ public final class ImpersonationAuthorizer {
     }
 
     /**
-     * Returns the first mode that the caller may use, or null if the request impersonates nobody.
+     * Returns the first mode that the caller may use, or null if the request does not impersonate.
      *
      * @throws ApiException Forbidden, for the mode of which the caller has the most permissions
      */
