@@ -81,6 +81,7 @@ class DurableFilesRuleTest {
                     entry("Tools", SCRATCH),
                     entry("ChartArchive", SCRATCH),
                     entry("Kustomizations", SCRATCH),
+                    entry("KustomizationEdit", SCRATCH),
                     entry("SeccompProfileFiles", SCRATCH),
                     entry("ManifestsOptionHandler", RUNTIME),
                     entry("PauseMarker", RUNTIME),

@@ -30,18 +30,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads an Application of Argo CD, which renders charts with {@code helm template}. */
 final class ArgoDeclarations {
-
-    /** {@code [OLD=]NAME[:TAG][@DIGEST]} */
-    private static final Pattern IMAGE =
-            Pattern.compile("(?:([^=]+)=)?(.+?)(?::([^:/@]+))?(?:@(.+))?");
 
     private static final String KNOWN_FIELDS =
             "source sources destination syncPolicy ignoreDifferences project info"
@@ -76,17 +70,20 @@ final class ArgoDeclarations {
                             ? repository.resolve(Json.text(declared, "path"))
                             : null;
             var source = directory == null ? declared : overridden(declared, tree, directory);
+            var settings = new ArgoSource(application, source);
             if (directory != null) {
                 directories.add(directory);
                 files.addAll(overrides(tree, directory));
                 files.addAll(
-                        Charts.isChart(directory)
-                                ? Charts.files(tree, directory)
-                                : Kustomizations.fileOf(directory) != null
-                                        ? Kustomizations.inputs(tree, directory, overlay(source))
-                                        : manifestFiles(tree, directory, source));
+                        switch (settings.type(directory)) {
+                            case HELM -> Charts.files(tree, directory);
+                            case KUSTOMIZE ->
+                                    Kustomizations.inputs(
+                                            tree, directory, settings.changes(tree, directory));
+                            case DIRECTORY -> manifestFiles(tree, directory, source);
+                        });
             }
-            for (var name : Json.strings(Json.at(source, "helm", "valueFiles"))) {
+            for (var name : settings.valueFiles()) {
                 if (name.startsWith("$")
                         ? isOwn(referenced(name), name.replaceFirst("[^/]*", ""))
                         : directory != null) {
@@ -103,7 +100,9 @@ final class ArgoDeclarations {
         var automated = Json.at(spec, "syncPolicy", "automated");
         var policy =
                 new SyncPolicy.ArgoCd(
-                        !automated.isObject() || automated.path("prune").asBoolean(false)
+                        !automated.isObject()
+                                        || !automated.path("enabled").asBoolean(true)
+                                        || automated.path("prune").asBoolean(false)
                                 ? Removal.PRUNE
                                 : Removal.NONE,
                         options,
@@ -237,7 +236,8 @@ final class ArgoDeclarations {
                 throw new UserException("its source needs a plugin, which is not run");
             }
             var own = new ArrayList<Manifest>();
-            if (tree == null || Charts.isChart(local)) {
+            var settings = new ArgoSource(application, source);
+            if (tree == null || settings.type(local) == ArgoSource.Type.HELM) {
                 var helm =
                         tools.forRelease(
                                 releaseName(source),
@@ -253,11 +253,12 @@ final class ArgoDeclarations {
                                 Json.at(source, "helm", "kubeVersion")
                                         .asString(kubernetesVersion.gitVersion())));
                 first = first == null ? chart : first;
-            } else if (Kustomizations.fileOf(local) != null) {
+            } else if (settings.type(local) == ArgoSource.Type.KUSTOMIZE) {
                 own.addAll(
                         ManifestDocuments.parse(
                                 tree.nameOf(local),
-                                Kustomizations.build(tree, local, overlay(source), tools)));
+                                Kustomizations.build(
+                                        tree, local, settings.changes(tree, local), tools)));
             } else {
                 for (var file : manifestFiles(tree, local, source)) {
                     if (file.toString().endsWith(".jsonnet")) {
@@ -293,7 +294,8 @@ final class ArgoDeclarations {
         if (helm.has("fileParameters")) {
             throw new UserException("fileParameters are not supported");
         }
-        var names = Json.strings(helm.path("valueFiles"));
+        var settings = new ArgoSource(application, source);
+        var names = settings.valueFiles();
         var directory =
                 tree == null && !names.stream().allMatch(each -> each.startsWith("$"))
                         ? charts.unpack(local)
@@ -322,20 +324,7 @@ final class ArgoDeclarations {
                                                 ? helm.path("valuesObject")
                                                 : Charts.values(
                                                         Json.text(helm, "values"), "its source"))));
-        helm.path("parameters")
-                .forEach(each ->
-                        values.add(
-                                "--set%s=%s=%s"
-                                        .formatted(
-                                                each.path("forceString").asBoolean(false)
-                                                        ? "-string"
-                                                        : "",
-                                                Json.text(each, "name"),
-                                                Json.text(each, "value").startsWith("{")
-                                                        ? Json.text(each, "value")
-                                                        : Json.text(each, "value")
-                                                                .replaceAll(
-                                                                        "(?<!\\\\),", "\\\\,"))));
+        values.addAll(settings.helmOptions());
         if (tree != null) {
             Charts.files(tree, local);
         }
@@ -345,36 +334,6 @@ final class ArgoDeclarations {
                         : tree.nameOf(local),
                 tree == null ? local : charts.complete(tree, local, local),
                 values);
-    }
-
-    private static ObjectNode overlay(JsonNode source) {
-        var settings = source.path("kustomize");
-        var overlay = Json.object();
-        Stream.of(
-                        "namePrefix",
-                        "nameSuffix",
-                        "namespace",
-                        "commonLabels",
-                        "commonAnnotations",
-                        "replicas",
-                        "patches",
-                        "components")
-                .filter(settings::hasNonNull)
-                .forEach(each -> overlay.set(each, settings.path(each)));
-        for (var image : Json.strings(settings.path("images"))) {
-            var parts = IMAGE.matcher(image);
-            if (parts.matches()) {
-                var entry =
-                        overlay.withArrayProperty("images")
-                                .addObject()
-                                .put(
-                                        "name",
-                                        Objects.requireNonNullElse(parts.group(1), parts.group(2)))
-                                .put("newName", parts.group(2));
-                entry.put("newTag", parts.group(3)).put("digest", parts.group(4));
-            }
-        }
-        return overlay;
     }
 
     private static List<Path> manifestFiles(SourceTree tree, Path directory, JsonNode source)
@@ -403,7 +362,9 @@ final class ArgoDeclarations {
     private static List<Manifest> manifestsOf(Path file, String name) throws IOException {
         var text = new String(FileLimit.MANIFEST.readBytes(file), UTF_8);
         try {
-            return ManifestDocuments.parse(name, text);
+            return text.contains("+argocd:skip-file-rendering")
+                    ? List.of()
+                    : ManifestDocuments.parse(name, text);
         } catch (UserException malformed) {
             if (name.endsWith(".json")
                     || Stream.of("apiVersion:", "kind:", "metadata:").allMatch(text::contains)) {

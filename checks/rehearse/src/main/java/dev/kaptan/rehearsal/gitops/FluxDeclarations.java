@@ -48,6 +48,12 @@ final class FluxDeclarations {
             "chart chartRef releaseName targetNamespace storageNamespace values valuesFrom"
                 + " postRenderers install upgrade rollback uninstall test driftDetection interval"
                 + " timeout dependsOn maxHistory suspend";
+
+    /** The places of YAML files that a source leaves out, unless it has patterns of its own. */
+    private static final String IGNORED =
+            ".github/ .circleci/ .travis.yml .gitlab-ci.yml appveyor.yml .drone.yml cloudbuild.yaml codeship-services.yml codeship-steps.yml .goreleaser.yml .sops.yaml .flux.yaml"
+                    .replace(' ', '\n');
+
     private static final int MAX_NAME_LENGTH = 53;
     private static final int NAME_HASH_LENGTH = 12;
 
@@ -130,6 +136,9 @@ final class FluxDeclarations {
                 new SyncPolicy.Flux(
                         spec.path("prune").asBoolean(false), spec.path("force").asBoolean(false));
         var deletion = spec.path("deletionPolicy").asString("MirrorPrune");
+        var fixed =
+                Declaration.fixed(spec, KUSTOMIZATION_FIELDS, own ? identity(spec, source) : null);
+        fixed.put("provider that decrypts its Secrets", Json.text(spec, "decryption", "provider"));
         return new Declaration(
                 new Release.Target(
                         ref.kind() + "/" + namespace + "/" + ref.name(),
@@ -139,7 +148,7 @@ final class FluxDeclarations {
                 own ? Set.of(repository.resolve(path)) : Set.of(),
                 packed != null ? inputs(packed, path, overlay) : Set.of(),
                 assumed,
-                Declaration.fixed(spec, KUSTOMIZATION_FIELDS, own ? identity(spec, source) : null),
+                fixed,
                 (tools, version) -> {
                     var tree =
                             packed != null
@@ -167,10 +176,17 @@ final class FluxDeclarations {
                     }
                     return new Version.Synced(label, manifests, policy, null);
                 },
-                deletion.equals("Orphan") || (deletion.equals("MirrorPrune") && !policy.prune())
+                isSuspended()
+                                || deletion.equals("Orphan")
+                                || (deletion.equals("MirrorPrune") && !policy.prune())
                         ? null
                         : new Version.Synced(
                                 "its removal", List.of(), new SyncPolicy.Flux(true, false), null));
+    }
+
+    /** Flux deletes nothing for an object that is suspended. */
+    private boolean isSuspended() {
+        return spec.path("suspend").asBoolean(false);
     }
 
     private Set<Path> inputs(SourceTree packed, String path, ObjectNode overlay)
@@ -190,7 +206,7 @@ final class FluxDeclarations {
             throws IOException, InterruptedException {
         return Kustomizations.fileOf(Repository.resolve(tree, path)) != null
                 ? tree
-                : tree.ignoring(Json.text(source, "spec", "ignore"), tools);
+                : tree.ignoring(Json.at(source, "spec", "ignore").asString(IGNORED), tools);
     }
 
     private Map<String, String> variables() {
@@ -327,7 +343,11 @@ final class FluxDeclarations {
                                     options),
                             tools);
                 },
-                new Version.Uninstalled("its removal"));
+                isSuspended()
+                                || Json.text(spec, "uninstall", "deletionPropagation")
+                                        .equals("orphan")
+                        ? null
+                        : new Version.Uninstalled("its removal"));
     }
 
     /** Returns the chart's default values: {@code valuesFiles} replace its {@code values.yaml}. */
@@ -392,12 +412,7 @@ final class FluxDeclarations {
             }
             if (reference.has("targetPath")) {
                 assignments.add(
-                        "--set=%s=%s"
-                                .formatted(
-                                        Json.text(reference, "targetPath"),
-                                        text == null
-                                                ? "unknown"
-                                                : text.replaceAll("[\\\\,]", "\\\\$0")));
+                        FluxVariables.assignment(reference, text == null ? "unknown" : text));
             } else if (text != null) {
                 var more = Charts.values(text, source);
                 if (Json.text(reference, "kind").equals("Secret")) {

@@ -125,7 +125,7 @@ public final class Kustomizations {
         try (var entries = Files.list(path)) {
             for (var entry : entries.sorted().toList()) {
                 var name = String.valueOf(entry.getFileName());
-                if (!name.startsWith(".")
+                if (!name.equals(".git")
                         && !tree.ignored().contains(entry)
                         && (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
                                 || (name.matches(".*\\.ya?ml") && !Files.isDirectory(entry)))) {
@@ -164,29 +164,20 @@ public final class Kustomizations {
                                 }
                                 plugins |= PLUGINS.stream().anyMatch(fields::has);
                             }
-                            var root = Files.createDirectory(tools.newPath("overlay"));
-                            var fields = overlay.deepCopy();
-                            var resources = fields.putArray("resources");
-                            for (var each : resources(tree, directory)) {
-                                var copy = root.resolve(tree.nameOf(each));
-                                if (!Files.isDirectory(each) && !Files.exists(copy)) {
-                                    Files.createDirectories(
-                                            Objects.requireNonNull(copy.getParent()));
-                                    Files.copy(each, copy);
-                                }
-                                resources.add(
-                                        root.relativize(Files.isDirectory(each) ? each : copy)
-                                                .toString());
-                            }
+                            var own = fileOf(directory);
+                            var resources = resources(tree, directory);
                             if (resources.isEmpty()) {
                                 return tools.write(List.of());
                             }
-                            var components = fields.putArray("components");
-                            for (var each : Json.strings(overlay.path("components"))) {
-                                components.add(
-                                        root.relativize(tree.resolve(directory, each)).toString());
-                            }
-                            Files.writeString(root.resolve(NAMES.getFirst()), fields.toString());
+                            var root =
+                                    own == null
+                                            ? generate(tree, directory, resources, overlay, tools)
+                                            : KustomizationEdit.apply(
+                                                    tree,
+                                                    own,
+                                                    overlay,
+                                                    plugins,
+                                                    tools.newPath("edited"));
                             return tools.outputOf(
                                     tree.nameOf(directory) + " does not build",
                                     List.of(
@@ -197,6 +188,29 @@ public final class Kustomizations {
                                                     + (plugins ? "RootOnly" : "None")),
                                     Tools.ONLY_REMOTE_GIT);
                         }));
+    }
+
+    /** Returns a directory with the kustomization that Flux generates for one without. */
+    private static Path generate(
+            SourceTree tree, Path directory, List<Path> resources, ObjectNode overlay, Tools tools)
+            throws IOException {
+        var root = Files.createDirectory(tools.newPath("overlay"));
+        var fields = overlay.deepCopy();
+        for (var each : resources) {
+            var copy = root.resolve(tree.nameOf(each));
+            if (!Files.isDirectory(each) && !Files.exists(copy)) {
+                Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+                Files.copy(each, copy);
+            }
+            fields.withArrayProperty("resources")
+                    .add(root.relativize(Files.isDirectory(each) ? each : copy).toString());
+        }
+        var components = fields.putArray("components");
+        for (var each : Json.strings(overlay.path("components"))) {
+            components.add(root.relativize(tree.resolve(directory, each)).toString());
+        }
+        Files.writeString(root.resolve(NAMES.getFirst()), fields.toString());
+        return root;
     }
 
     /**
