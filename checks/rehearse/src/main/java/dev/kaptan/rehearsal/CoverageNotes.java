@@ -4,6 +4,7 @@ import dev.kaptan.rehearsal.cluster.RehearsalCluster;
 import dev.kaptan.rehearsal.gitops.GitOpsKinds;
 import dev.kaptan.rehearsal.judge.ClusterState;
 import dev.kaptan.rehearsal.judge.ObjectRef;
+import dev.kaptan.rehearsal.judge.Observation;
 import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.judge.Transition;
 import dev.kaptan.rehearsal.judge.UpgradeJudge;
@@ -63,6 +64,7 @@ final class CoverageNotes {
                 operated.add(ref.toString());
             } else if (old != null
                     && next != null
+                    && upgrade.healthy().observation() == null
                     && workload.isPresent()
                     && !workload.get().isDone()
                     && !new Workload(ref, old.object())
@@ -78,7 +80,13 @@ final class CoverageNotes {
                     "The operators accept the changes of %s."
                             .formatted(String.join(", ", operated)));
         }
-        notes.put("Not ready before the upgrade either", UpgradeJudge.unready(upgrade.healthy()));
+        var observed = upgrade.healthy().observation();
+        if (observed == null) {
+            notes.put(
+                    "Not ready before the upgrade either", UpgradeJudge.unready(upgrade.healthy()));
+        } else {
+            addRealPods(upgrade, observed);
+        }
         notes.put(
                 "Left behind, because it is not pruned",
                 !upgrade.attempt().succeeded()
@@ -94,6 +102,27 @@ final class CoverageNotes {
                                 .toList());
     }
 
+    private void addRealPods(Transition upgrade, Observation before) {
+        UpgradeJudge.unready(upgrade.healthy())
+                .forEach(each -> leaveOut("Not ready before the upgrade: " + each));
+        var named = new TreeSet<ObjectRef>();
+        upgrade.healthy().workloads().stream()
+                .filter(each -> !each.isDone())
+                .forEach(each -> named.add(each.ref()));
+        for (var state : List.of(upgrade.after().state(), upgrade.replaced())) {
+            state.workloads().stream()
+                    .filter(each -> upgrade.needsEgress(each, state) && named.add(each.ref()))
+                    .forEach(each -> leaveOut(UpgradeJudge.describe(each, state)));
+        }
+        notes.put(
+                "Accepted no connections before the upgrade",
+                before.connections().keySet().stream()
+                        .filter(each -> !before.accepts(each))
+                        .map(each -> "Port %d of %s".formatted(each.number(), each.service()))
+                        .sorted()
+                        .toList());
+    }
+
     private static Set<ObjectRef> objectsOf(Transition upgrade) {
         var objects = new TreeSet<>(upgrade.before().manifests().keySet());
         objects.addAll(upgrade.after().manifests().keySet());
@@ -102,18 +131,25 @@ final class CoverageNotes {
 
     RehearsalReport.Coverage of(
             Transition upgrade, RehearsalCluster cluster, SecretValues secrets) {
+        boolean ran = upgrade.healthy().observation() != null;
         add(upgrade);
+        cluster.leftOut().forEach(this::leaveOut);
         assumed.addAll(cluster.assumptions().keySet());
         cluster.skippedWebhooks()
                 .forEach(each ->
                         assume(
-                                "No request reaches %s, because no Pod really runs."
-                                        .formatted(each)));
+                                "No request reaches %s%s."
+                                        .formatted(
+                                                each, ran ? "" : ", because no Pod really runs")));
         notes.put("Could not be created", cluster.refusedObjects());
         Function<Collection<String>, List<String>> redacted =
                 lines -> lines.stream().map(secrets::redact).toList();
         notes.replaceAll((heading, lines) -> redacted.apply(lines));
         return new RehearsalReport.Coverage(
-                objectsOf(upgrade).size(), redacted.apply(assumed), redacted.apply(leftOut), notes);
+                objectsOf(upgrade).size(),
+                cluster.startedContainers(),
+                redacted.apply(assumed),
+                redacted.apply(leftOut),
+                notes);
     }
 }

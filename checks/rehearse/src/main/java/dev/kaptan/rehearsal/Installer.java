@@ -319,6 +319,7 @@ final class Installer {
                 cluster.index(Objects.requireNonNullElse(requests.manifests(), List.of()));
                 cluster.settle();
                 examined = writes;
+                toolActiveAt = poller.instant();
                 if (requests.writes() == writes
                         && tool.exitCode() == null
                         && isBlocked(cluster.state(), earlier)) {

@@ -118,7 +118,9 @@ final class RehearsalRun implements AutoCloseable {
 
     private RehearsalReport.Run perform() throws IOException, InterruptedException {
         var manifests = installOld();
-        var healthy = exercise(plan.setup().isCopy());
+        var files = cluster.files();
+        var healthy =
+                exercise(plan.setup().isCopy() || !files.isEmpty(), null).withLastingFiles(files);
         cluster.setRunning(false);
         var stored = installed.currentRelease();
         long start = cluster.timeline().position();
@@ -134,7 +136,8 @@ final class RehearsalRun implements AutoCloseable {
         var findings = judge(upgrade);
         if (!upgrade.attempt().succeeded() && findings.stream().allMatch(UpgradeFinding::warning)) {
             throw new UserException(
-                    "the upgrade did not complete, for a reason that was there before: "
+                    "the upgrade did not complete, for a reason that "
+                            + (plan.setup().pods() == null ? "was there before: " : "is left out: ")
                             + String.join("; ", UpgradeJudge.unready(upgrade.after().state())));
         }
         var rollback = plan.rollback() ? rollBack(upgrade, stored) : List.<UpgradeFinding>of();
@@ -229,14 +232,15 @@ final class RehearsalRun implements AutoCloseable {
         return manifests;
     }
 
-    private Map<ObjectRef, Manifest> requireInstalled(Version old, Installer.Result result) {
+    private Map<ObjectRef, Manifest> requireInstalled(Version old, Installer.Result result)
+            throws InterruptedException {
         if (result.attempt().succeeded()) {
             return result.manifests();
         }
         var rejections = result.attempt().rejections();
         var reason =
                 rejections.isEmpty()
-                        ? String.join("; ", UpgradeJudge.unready(cluster.stateWithEvents()))
+                        ? String.join("; ", UpgradeJudge.unready(cluster.diagnose()))
                         : rejections.getFirst().describe();
         throw new UserException(
                 "the old version, %s, does not install: %s%s"
@@ -305,7 +309,12 @@ final class RehearsalRun implements AutoCloseable {
             @Nullable Step step,
             Probe probe)
             throws IOException, InterruptedException {
-        var before = side(manifests, Map.of(), (ref, manifest) -> !ref.is(ObjectRef.CRD));
+        var before =
+                side(
+                        cluster.stateWithEvents(),
+                        manifests,
+                        Map.of(),
+                        (ref, manifest) -> !ref.is(ObjectRef.CRD));
         var assumed = cluster.assumptions().keySet();
         cluster.takeChanges();
         stopOperator();
@@ -324,9 +333,11 @@ final class RehearsalRun implements AutoCloseable {
                             tools);
         }
         settle();
+        var observed = cluster.observe(healthy);
         var changes = cluster.takeChanges();
         var after =
                 side(
+                        observed,
                         result.manifests(),
                         manifests,
                         (ref, manifest) -> {
@@ -335,7 +346,7 @@ final class RehearsalRun implements AutoCloseable {
                                     && (!ref.is(ObjectRef.CRD)
                                             || manifest.source().equals(Transition.CRD_FOLDER));
                         });
-        var replaced = exercise(true);
+        var replaced = exercise(true, observed);
         // Nearly every cluster provisions volumes, so that needs no warning. Nor does an API that
         // the rest of the repository uses.
         var added = new LinkedHashMap<ObjectRef, List<String>>();
@@ -362,6 +373,7 @@ final class RehearsalRun implements AutoCloseable {
     }
 
     private Transition.Side side(
+            ClusterState state,
             Map<ObjectRef, Manifest> manifests,
             Map<ObjectRef, Manifest> earlier,
             BiPredicate<ObjectRef, Manifest> compared) {
@@ -379,7 +391,7 @@ final class RehearsalRun implements AutoCloseable {
                 installs.put(ref, comparison);
             }
         });
-        return new Transition.Side(manifests, cluster.stateWithEvents(), installs);
+        return new Transition.Side(manifests, state, installs);
     }
 
     private static boolean dropsFields(@Nullable Manifest old, Manifest next) {
@@ -390,12 +402,13 @@ final class RehearsalRun implements AutoCloseable {
     }
 
     /** Runs each CronJob once, replaces all Pods if asked to, and returns the state after that. */
-    private ClusterState exercise(boolean replacePods) throws InterruptedException {
+    private ClusterState exercise(boolean replacePods, @Nullable ClusterState earlier)
+            throws InterruptedException {
         boolean trials = cluster.startTrials();
         if ((replacePods && cluster.deletePods()) || trials) {
             settle();
         }
-        var state = cluster.stateWithEvents();
+        var state = cluster.observe(earlier);
         if (trials) {
             cluster.endTrials();
             cluster.settle();

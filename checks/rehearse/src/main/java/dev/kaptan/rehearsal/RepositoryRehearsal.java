@@ -43,7 +43,7 @@ final class RepositoryRehearsal {
         var runs = new ArrayList<RehearsalReport.Run>();
         try (var executor =
                 Executors.newFixedThreadPool(
-                        THREADS,
+                        setup.pods() == null ? THREADS : 1,
                         Thread.ofPlatform().daemon().name("kaptan-rehearse-", 1).factory())) {
             try {
                 var tasks = new ArrayList<Future<List<RehearsalReport.Run>>>();
@@ -128,7 +128,8 @@ final class RepositoryRehearsal {
                                 setup.exported(),
                                 Stream.concat(change.setup().stream(), setup.objects().stream())
                                         .toList(),
-                                provided),
+                                provided,
+                                setup.pods()),
                         rollback && old != null && change.next() != null,
                         change.label(),
                         change.neighbors());

@@ -6,6 +6,7 @@ import dev.kaptan.cluster.snapshot.SnapshotFile;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.observation.manifest.Manifest;
 import dev.kaptan.rehearsal.cluster.ClusterSetup;
+import dev.kaptan.rehearsal.cluster.RealPods;
 import dev.kaptan.rehearsal.gitops.RepositoryChanges;
 import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.report.RehearsalReport;
@@ -78,19 +79,19 @@ public record UpgradeRehearsal(
     public record ClusterOptions(
             List<KubernetesRelease> releases, int nodes, @Nullable Path from, List<Path> setup) {
 
-        private ClusterSetup read() throws IOException {
+        private ClusterSetup read(@Nullable RealPods pods) throws IOException {
             var objects = new ArrayList<Manifest>();
             for (var path : setup) {
                 objects.addAll(ManifestDocuments.read(path, path.toString()));
             }
             if (from == null || (Files.isRegularFile(from) && SnapshotFile.isArchive(from))) {
-                return new ClusterSetup(nodes, from, List.of(), objects, Set.of());
+                return new ClusterSetup(nodes, from, List.of(), objects, Set.of(), pods);
             }
             var exported = ManifestDocuments.read(from, from.toString());
             if (exported.isEmpty()) {
                 throw new UserException(from + " has no objects");
             }
-            return new ClusterSetup(nodes, null, exported, objects, Set.of());
+            return new ClusterSetup(nodes, null, exported, objects, Set.of(), pods);
         }
     }
 
@@ -108,17 +109,19 @@ public record UpgradeRehearsal(
     /**
      * Runs the rehearsal. No process and no temporary file is left when it returns.
      *
+     * @param pods null to simulate them
      * @throws UserException if it cannot judge, as when a chart does not render. In a GitOps
      *     repository, such a release is left out instead
      */
-    public RehearsalReport run(RehearsalReport.Policy policy)
+    public RehearsalReport run(RehearsalReport.Policy policy, @Nullable RealPods pods)
             throws IOException, InterruptedException {
-        var setup = cluster.read();
+        var setup = cluster.read(pods);
         var releases = cluster.releases.stream().distinct().toList();
         // The first cluster needs them. Meanwhile, this thread opens the port and reads the
         // versions.
         Thread.ofPlatform().daemon().name("load-kinds").start(BuiltInKinds::kinds);
-        try (var tools = Tools.open(settings, operator != null)) {
+        try (var tools =
+                Tools.open(settings, operator != null, pods == null ? List.of() : pods.online())) {
             var changes = operator == null ? repositoryChanges(tools) : null;
             if (changes != null) {
                 if (Stream.of(

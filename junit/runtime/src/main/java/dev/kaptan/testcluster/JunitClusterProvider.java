@@ -114,7 +114,8 @@ public final class JunitClusterProvider implements ClusterProvider {
                                                 ? Baseline.NONE
                                                 : Baseline.parse(
                                                         FileLimit.MANIFEST.readString(baseline)),
-                                        List.of()));
+                                        List.of()),
+                                null);
         return report.outcome() == RehearsalReport.Outcome.SAFE
                 ? null
                 : RehearsalRenderer.text(report);

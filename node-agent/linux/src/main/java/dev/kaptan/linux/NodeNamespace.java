@@ -36,13 +36,19 @@ public final class NodeNamespace {
     /** Opens a socket in the host's network namespace, where it stays for every thread. */
     public static <T extends NetworkChannel> T openOnHost(SocketOpener<T> opener)
             throws IOException {
-        if (!isEntered()) {
+        if (!isEntered() && !Enclosure.isEntered()) {
             return opener.open();
         }
-        long parent = ProcessHandle.current().parent().orElseThrow().pid();
+        var host =
+                isEntered()
+                        ? Path.of(
+                                "/proc/"
+                                        + ProcessHandle.current().parent().orElseThrow().pid()
+                                        + "/ns/net")
+                        : Enclosure.HOST_NETWORK;
         try {
             return CompletableFuture.supplyAsync(
-                            () -> openIn(parent, opener),
+                            () -> openIn(host, opener),
                             Thread.ofPlatform().name("host-socket")::start)
                     .join();
         } catch (CompletionException e) {
@@ -50,9 +56,9 @@ public final class NodeNamespace {
         }
     }
 
-    private static <T extends NetworkChannel> T openIn(long process, SocketOpener<T> opener) {
+    private static <T extends NetworkChannel> T openIn(Path namespace, SocketOpener<T> opener) {
         try {
-            enter(Path.of("/proc/" + process + "/ns/net"));
+            enter(namespace);
             try {
                 return opener.open();
             } finally {

@@ -52,6 +52,7 @@ class OneMechanismTest {
                         "ClusterNamespaces",
                         "ContainerdProcess",
                         "EmbeddedNode",
+                        "EnclosedCommand",
                         "GuardedProcess",
                         "NodeAgentProcess",
                         "ServiceTraining",

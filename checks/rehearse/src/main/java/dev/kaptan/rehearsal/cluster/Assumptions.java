@@ -63,10 +63,13 @@ final class Assumptions {
     private final NodeAssumptions nodes;
     private boolean running;
 
-    Assumptions(ApiAccess api, Set<String> provided) {
+    /**
+     * @param mayAddNodes false beside a real node
+     */
+    Assumptions(ApiAccess api, Set<String> provided, boolean mayAddNodes) {
         this.api = api;
         this.provided = provided;
-        nodes = new NodeAssumptions(api, made::putIfAbsent);
+        nodes = new NodeAssumptions(api, made::putIfAbsent, mayAddNodes);
     }
 
     Map<String, ObjectRef> made() {

@@ -19,20 +19,27 @@ import java.util.stream.Stream;
  * @param exported the objects of the user's cluster, some of which may be refused
  * @param objects further ones, which must be accepted
  * @param provided the names of what the rest of a GitOps repository creates
+ * @param pods null to simulate them
  */
 public record ClusterSetup(
         int nodes,
         @Nullable Path snapshot,
         List<Manifest> exported,
         List<Manifest> objects,
-        Set<String> provided) {
+        Set<String> provided,
+        @Nullable RealPods pods) {
 
     /**
-     * @throws UserException if there would be no node
+     * @throws UserException if there would be no node, or simulated ones beside real Pods
      */
     public ClusterSetup {
         if (nodes < 1) {
             throw new UserException("--nodes must be at least 1");
+        }
+        if (pods != null && (nodes > 1 || snapshot != null || hasNodes(exported, objects))) {
+            throw new UserException(
+                    "--engine embedded has one node, and starts from no snapshot: leave out"
+                            + " --nodes, and the Nodes of --setup and --from");
         }
     }
 
@@ -42,6 +49,10 @@ public record ClusterSetup(
     }
 
     boolean describesNodes() {
+        return hasNodes(exported, objects);
+    }
+
+    private static boolean hasNodes(List<Manifest> exported, List<Manifest> objects) {
         return Stream.concat(exported.stream(), objects.stream())
                 .anyMatch(each -> ObjectRef.of(each.object()).is("Node"));
     }

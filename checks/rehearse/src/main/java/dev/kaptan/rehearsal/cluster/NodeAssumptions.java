@@ -23,12 +23,14 @@ final class NodeAssumptions {
     private static final int MAX_NODES = 10;
 
     private final ApiAccess api;
+    private final boolean mayAddNodes;
     private final BiConsumer<String, ObjectRef> assumptions;
 
     /** Each Pod gets its labels once, since another may need other values. */
     private final Set<String> served = new HashSet<>();
 
-    NodeAssumptions(ApiAccess api, BiConsumer<String, ObjectRef> assumptions) {
+    NodeAssumptions(ApiAccess api, BiConsumer<String, ObjectRef> assumptions, boolean mayAddNodes) {
+        this.mayAddNodes = mayAddNodes;
         this.api = api;
         this.assumptions = assumptions;
     }
@@ -53,7 +55,7 @@ final class NodeAssumptions {
                     return true;
                 }
             }
-            if (changeNodes && running && addNodes(workload, pods, state)) {
+            if (changeNodes && mayAddNodes && running && addNodes(workload, pods, state)) {
                 return true;
             }
             if (changeNodes

@@ -10,10 +10,7 @@ import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.cluster.KaptanCluster;
 import dev.kaptan.cluster.intercept.Caller;
 import dev.kaptan.cluster.intercept.RequestInterceptor;
-import dev.kaptan.cluster.memory.InMemoryBackend;
 import dev.kaptan.helpers.UserException;
-import dev.kaptan.helpers.time.Deadline;
-import dev.kaptan.helpers.time.GoDuration;
 import dev.kaptan.observation.cluster.TestCluster;
 import dev.kaptan.observation.manifest.AssumedKind;
 import dev.kaptan.observation.manifest.Manifest;
@@ -24,14 +21,12 @@ import dev.kaptan.rehearsal.judge.ObjectRef;
 import dev.kaptan.rehearsal.judge.SecretValues;
 import dev.kaptan.rehearsal.judge.Transition;
 import dev.kaptan.rehearsal.judge.Workload;
-import dev.kaptan.service.CpuQuota;
 
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.node.ObjectNode;
 
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,16 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A cluster in memory that calls no webhook, and whose clock skips all waits. For one thread. */
+/**
+ * A cluster in memory that calls no webhook. With simulated Pods, its clock skips all waits. For
+ * one thread.
+ */
 public final class RehearsalCluster implements AutoCloseable {
-
-    private static final Duration TIMEOUT = CpuQuota.stretch(Duration.ofMinutes(2));
-    private static final Duration TIMER_STEP = Duration.ofMillis(100);
-
-    /** Longer than the sync period of autoscalers, and than the first backoffs. */
-    private static final Duration LONG_STEP = Duration.ofSeconds(61);
 
     private static final AdmissionConfig WITHOUT_WEBHOOKS =
             new AdmissionConfig(
@@ -64,6 +57,8 @@ public final class RehearsalCluster implements AutoCloseable {
     private final TestCluster cluster;
     private final ApiAccess api;
     private final Assumptions assumptions;
+    private final Settler settler;
+    private final @Nullable PodObserver observer;
     private final Map<ObjectRef, ObjectNode> objects = new HashMap<>();
     private final List<Transition.Change> changes = new ArrayList<>();
     private final Set<String> webhooks = new TreeSet<>();
@@ -87,24 +82,35 @@ public final class RehearsalCluster implements AutoCloseable {
         this.secrets = secrets;
         var builder =
                 KaptanCluster.builder()
-                        .nodes(setup.describesNodes() ? 0 : setup.nodes())
                         .admission(admission)
                         .disable("default-storageclass-controller", "ingress");
         var snapshot = setup.snapshot();
         if (snapshot != null) {
             builder.from(snapshot);
         }
+        Function<Clock, InMemoryServerSettings> settings =
+                clock ->
+                        InMemoryServerSettings.of(clock, port, true)
+                                .with(release)
+                                .with(WITHOUT_WEBHOOKS);
+        var real = setup.pods();
         cluster =
-                new TestCluster(
-                        clock ->
-                                InMemoryServerSettings.of(clock, port, true)
-                                        .with(release)
-                                        .with(WITHOUT_WEBHOOKS),
-                        builder,
-                        pods,
-                        Clock.systemUTC());
+                real == null
+                        ? new TestCluster(
+                                settings,
+                                builder.nodes(setup.describesNodes() ? 0 : setup.nodes()),
+                                pods,
+                                Clock.systemUTC())
+                        : new TestCluster(
+                                settings,
+                                builder.plugins(
+                                        new PodTuning(),
+                                        new Confinement(real.volumes(), real.hostAccess())),
+                                real.node());
         api = new ApiAccess(cluster);
-        assumptions = new Assumptions(api, setup.provided());
+        assumptions = new Assumptions(api, setup.provided(), real == null);
+        settler = new Settler(cluster, assumptions);
+        observer = real == null ? null : new PodObserver(real, api, secrets);
         try {
             prepare(setup);
         } catch (RuntimeException e) {
@@ -120,7 +126,10 @@ public final class RehearsalCluster implements AutoCloseable {
         for (var crd : state().ofKind(ObjectRef.CRD)) {
             api.patch(crd, "", Json.object()); // lets admission remove its conversion webhook
         }
-        cluster.nodes();
+        cluster.awaitComponents();
+        if (observer != null) {
+            observer.prepare(namespace);
+        }
         setup.exported().forEach(each -> assumptions.describe(each.kind()));
         if (setup.describesNodes()) {
             assumptions.describe("Node");
@@ -196,6 +205,9 @@ public final class RehearsalCluster implements AutoCloseable {
 
     /** Returns what observes a run of Helm or kubectl, given the manifests if they are known. */
     public ToolRequests newToolRequests(String release, @Nullable List<Manifest> manifests) {
+        if (observer != null) {
+            observer.retry();
+        }
         return new ToolRequests(api, assumptions, pods, release, manifests);
     }
 
@@ -241,6 +253,9 @@ public final class RehearsalCluster implements AutoCloseable {
         }
         objects.put(ref, object);
         assumptions.observe(object);
+        if (observer != null && ref.is("Pod")) {
+            observer.count(object);
+        }
         secrets.add(object);
         if (ref.is("MutatingWebhookConfiguration") || ref.is("ValidatingWebhookConfiguration")) {
             webhooks.add(ref.toString());
@@ -291,67 +306,68 @@ public final class RehearsalCluster implements AutoCloseable {
         return new ClusterState(objects.values(), warnings);
     }
 
-    /** Returns whether the components have work to do, and skips a short wait of theirs. */
-    public boolean isBusy() {
-        readTimeline();
-        var busy = cluster.busy();
-        if (busy.equals(InMemoryBackend.WAITING_FOR_TIMERS)) {
-            cluster.clock().advance(TIMER_STEP);
-        }
-        return !busy.isEmpty();
+    /** Returns the current objects, with why real Pods fail. */
+    public ClusterState diagnose() throws InterruptedException {
+        return observer == null ? stateWithEvents() : observer.withFailures(stateWithEvents());
     }
 
     /**
-     * Lets Pods become ready, supplies what they lack, and returns once a jump of the clock changes
-     * nothing.
+     * Returns the current objects with all that real Pods show.
+     *
+     * @param earlier tells which Services should accept connections; null if nothing does
+     */
+    public ClusterState observe(@Nullable ClusterState earlier) throws InterruptedException {
+        return observer == null
+                ? stateWithEvents()
+                : observer.observe(
+                        this::stateWithEvents, earlier == null ? null : earlier.observation());
+    }
+
+    /** Returns the files of the claims that have any. */
+    public Map<String, Map<String, String>> files() {
+        var files = new HashMap<>(observer == null ? Map.of() : ClaimFiles.of(state()));
+        files.values().removeIf(Map::isEmpty);
+        return files;
+    }
+
+    /** Returns a line for each workload whose real Pods may not run. */
+    public List<String> leftOut() {
+        return observer == null ? List.of() : observer.leftOut();
+    }
+
+    public int startedContainers() {
+        return observer == null ? 0 : observer.startedContainers();
+    }
+
+    /** Returns whether the components have work to do, and skips a short wait of theirs. */
+    public boolean isBusy() {
+        readTimeline();
+        return settler.isBusy();
+    }
+
+    /**
+     * Lets Pods become ready, supplies what they lack, and returns once nothing changes any more.
      *
      * @throws UserException if the cluster does not come to rest
      */
     public void settle() throws InterruptedException {
         pods.delayReadiness(false);
-        var deadline = Deadline.in(TIMEOUT);
-        List<?> previous = null;
-        while (true) {
-            cluster.nodes().resync();
-            do {
-                if (!deadline.pause(Duration.ofMillis(1))) {
-                    throw new UserException(
-                            "the cluster has not settled within %s; it is busy with %s"
-                                    .formatted(GoDuration.format(TIMEOUT), cluster.busy()));
-                }
-
-            } while (isBusy());
-            var state = state();
-            if (assumptions.supply(state)) {
-                previous = null;
-                continue;
-            }
-            var progress = state.workloads().stream().map(Workload::progress).toList();
-            if (progress.equals(previous)) {
-                return;
-            }
-            previous = progress;
-            cluster.clock()
-                    .advance(
-                            LONG_STEP.plusSeconds(
-                                    state.workloads().stream()
-                                            .mapToInt(each ->
-                                                    Json.at(
-                                                                    each.object(),
-                                                                    "spec",
-                                                                    "minReadySeconds")
-                                                            .asInt(0))
-                                            .max()
-                                            .orElse(0)));
+        if (observer == null) {
+            settler.settleSimulated(this::state);
+        } else {
+            settler.settleReal(this::stateWithEvents, observer);
         }
     }
 
-    /** Deletes every Pod that a controller replaces, and returns whether there was one. */
+    /**
+     * Deletes every Pod that a controller replaces, and returns whether there was one. Real ones
+     * that fail already would only be awaited again.
+     */
     public boolean deletePods() {
         var state = state();
         var replaced =
                 state.workloads().stream()
-                        .filter(Workload::isReplicated)
+                        .filter(each -> each.isReplicated() && (observer == null || each.isDone()))
                         .flatMap(each -> state.podsOf(each).stream())
                         .filter(ClusterState::isActive)
                         .toList();

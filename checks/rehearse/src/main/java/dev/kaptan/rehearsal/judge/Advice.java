@@ -87,6 +87,17 @@ final class Advice {
                                 + " maxUnavailable: 1. If your cluster has spare nodes, rehearse"
                                 + " with --nodes."),
                     new Entry(
+                            "cannot be pulled",
+                            "Correct the image's name or its pull Secret, or push the image"
+                                    + " first."),
+                    new Entry(
+                            "exceeds its memory",
+                            "Raise the limit, or lower what the application takes."),
+                    new Entry(
+                            "exits with code|does not become ready",
+                            "Correct what the output names. If it only needs more time, raise"
+                                    + " --timeout."),
+                    new Entry(
                             "memory limit",
                             "Check the unit: 128m is a fraction of a byte, and 128Mi is 128"
                                     + " mebibytes."),

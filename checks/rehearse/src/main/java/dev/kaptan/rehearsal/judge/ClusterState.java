@@ -29,12 +29,21 @@ public final class ClusterState {
 
     private final SortedMap<ObjectRef, ObjectNode> objects;
     private final Map<String, String> warnings;
+    private final @Nullable Observation observation;
     private final Map<String, List<ObjectNode>> byOwner = new HashMap<>();
 
     /**
      * @param warnings the message of each object's last Warning Event, by its UID
      */
     public ClusterState(Collection<ObjectNode> all, Map<String, String> warnings) {
+        this(all, warnings, null);
+    }
+
+    private ClusterState(
+            Collection<ObjectNode> all,
+            Map<String, String> warnings,
+            @Nullable Observation observation) {
+        this.observation = observation;
         objects = new TreeMap<>();
         all.forEach(each -> objects.put(ObjectRef.of(each), each));
         this.warnings = Map.copyOf(warnings);
@@ -42,6 +51,28 @@ public final class ClusterState {
             byOwner.computeIfAbsent(Json.text(controllerOf(each), "uid"), any -> new ArrayList<>())
                     .add(each);
         }
+    }
+
+    public ClusterState with(Observation seen) {
+        return new ClusterState(objects.values(), warnings, seen);
+    }
+
+    /** See {@link Observation#withLastingFiles}. */
+    public ClusterState withLastingFiles(Map<String, Map<String, String>> earlier) {
+        return observation == null ? this : with(observation.withLastingFiles(earlier));
+    }
+
+    /** Returns null if the Pods are simulated. */
+    public @Nullable Observation observation() {
+        return observation;
+    }
+
+    /** Returns whether a Pod of a workload has tried in vain to reach another host. */
+    boolean isBlocked(Workload workload) {
+        return observation != null
+                && podsOf(workload).stream()
+                        .anyMatch(each ->
+                                observation.blocked().contains(Json.text(each, "status", "podIP")));
     }
 
     public static String uid(JsonNode object) {
@@ -137,7 +168,7 @@ public final class ClusterState {
     }
 
     /** Returns the message of an object's last Warning Event; empty if it has none. */
-    String warning(JsonNode object) {
+    public String warning(JsonNode object) {
         return warnings.getOrDefault(uid(object), "");
     }
 

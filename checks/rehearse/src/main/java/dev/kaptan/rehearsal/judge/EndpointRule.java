@@ -47,6 +47,8 @@ final class EndpointRule {
         var healthy = new EndpointRule(upgrade, upgrade.healthy(), Set.of());
         var declared =
                 healthy.ports()
+                        // Real Pods show whether they listen.
+                        .filter(port -> upgrade.healthy().observation() == null)
                         .filter(port ->
                                 healthy.selected(port.service).stream()
                                         .anyMatch(pod -> declares(pod, healthy.declaration(port))))
@@ -61,7 +63,7 @@ final class EndpointRule {
                 if (dips.contains(port)) {
                     findings.add(after.gap(port));
                 }
-            } else if (healthy.isServed(port)) {
+            } else if (healthy.isServed(port) && !after.needsEgress(port)) {
                 findings.add(after.loss(port));
             } else if (!known.contains(port)) {
                 Stream.ofNullable(after.unservedAddition(port)).forEach(findings::add);
@@ -149,9 +151,9 @@ final class EndpointRule {
                 && selected(port.service).stream()
                         .anyMatch(pod ->
                                 hasTarget(pod, port)
-                                        && (unreadyToo
-                                                ? pod.path("status").has("podIP")
-                                                : ClusterState.hasCondition(pod, "Ready")));
+                                        && (ClusterState.hasCondition(pod, "Ready")
+                                                || (unreadyToo
+                                                        && pod.path("status").has("podIP"))));
     }
 
     private boolean hasTarget(JsonNode pod, Port port) {
@@ -254,14 +256,19 @@ final class EndpointRule {
                 && ClusterState.uid(old.object()).equals(ClusterState.uid(next.object()));
     }
 
-    private UpgradeFinding gap(Port port) {
+    private Stream<Workload> owners(Port port) {
         var selected = selected(port.service);
         var state = upgrade.after().state();
-        var owners =
-                state.workloads().stream()
-                        .filter(each -> state.podsOf(each).stream().anyMatch(selected::contains))
-                        .map(Workload::ref)
-                        .toList();
+        return state.workloads().stream()
+                .filter(each -> state.podsOf(each).stream().anyMatch(selected::contains));
+    }
+
+    private boolean needsEgress(Port port) {
+        return owners(port).anyMatch(each -> upgrade.needsEgress(each, upgrade.after().state()));
+    }
+
+    private UpgradeFinding gap(Port port) {
+        var owners = owners(port).map(Workload::ref).toList();
         var changes = routingChanges(port);
         if (!changes.isEmpty()) {
             return UpgradeFinding.of(

@@ -16,10 +16,11 @@ final class ReadinessRule {
             for (var workload : state.workloads()) {
                 if (!workload.isDone()
                         && !findings.containsKey(workload.ref())
-                        && !isLeftOver(workload, upgrade)) {
+                        && !isLeftOver(workload, upgrade)
+                        && !upgrade.needsEgress(workload, state)) {
                     var causes = UnreadyCauses.of(workload, state);
-                    if (isWorse(workload, causes, upgrade.healthy())) {
-                        findings.put(workload.ref(), finding(workload, causes, upgrade));
+                    if (isWorse(workload, causes, upgrade)) {
+                        findings.put(workload.ref(), finding(workload, state, causes, upgrade));
                     }
                 }
             }
@@ -36,18 +37,19 @@ final class ReadinessRule {
                 && ClusterState.uid(earlier.object()).equals(ClusterState.uid(workload.object()));
     }
 
-    /** A workload that has never been ready counts only if it has a further problem of its own. */
-    private static boolean isWorse(Workload workload, List<String> causes, ClusterState healthy) {
-        var old =
-                healthy.workloads().stream()
-                        .filter(each -> each.ref().equals(workload.ref()))
-                        .findFirst();
-        if (old.isEmpty() || old.get().isDone()) {
+    /**
+     * A workload that has never been ready counts only if it has a further problem of its own. The
+     * failures of real Pods vary too much for that.
+     */
+    private static boolean isWorse(Workload workload, List<String> causes, Transition upgrade) {
+        var healthy = upgrade.healthy();
+        var old = upgrade.healthy(workload.ref());
+        if (old == null || old.isDone()) {
             return true;
         }
-        var known =
-                UnreadyCauses.of(old.get(), healthy).stream().map(ReadinessRule::classOf).toList();
-        return !known.containsAll(causes.stream().map(ReadinessRule::classOf).toList());
+        var known = UnreadyCauses.of(old, healthy).stream().map(ReadinessRule::classOf).toList();
+        return healthy.observation() == null
+                && !known.containsAll(causes.stream().map(ReadinessRule::classOf).toList());
     }
 
     /** Leaves out details, such as counts and images, that differ for the same problem. */
@@ -58,7 +60,7 @@ final class ReadinessRule {
     }
 
     private static UpgradeFinding finding(
-            Workload workload, List<String> causes, Transition upgrade) {
+            Workload workload, ClusterState state, List<String> causes, Transition upgrade) {
         var settled = upgrade.after().state().workload(workload.ref());
         boolean hook = ClusterState.isHook(workload.object());
         var losses = losses(workload, upgrade);
@@ -68,6 +70,7 @@ final class ReadinessRule {
         } else if (settled != null && settled.isDone()) {
             details.add("Its Pods keep running, but cannot start again once they are replaced.");
         }
+        details.addAll(UnreadyCauses.evidence(workload, state));
         details.addAll(
                 losses.isEmpty()
                         ? FieldDelta.lines(

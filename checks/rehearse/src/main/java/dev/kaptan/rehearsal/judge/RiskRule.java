@@ -16,17 +16,13 @@ final class RiskRule {
     static List<UpgradeFinding> apply(Transition upgrade) {
         var warnings = new ArrayList<UpgradeFinding>();
         for (var workload : upgrade.replaced().workloads()) {
-            var old =
-                    upgrade.healthy().workloads().stream()
-                            .filter(each -> each.ref().equals(workload.ref()))
-                            .findFirst()
-                            .orElse(null);
+            var old = upgrade.healthy(workload.ref());
             var containers = new TreeSet<>(dependOnImageUser(workload.podSpec()));
             containers.removeAll(
                     old == null
                             ? previousHookContainers(workload, upgrade)
                             : dependOnImageUser(old.podSpec()));
-            if (!containers.isEmpty()) {
+            if (!containers.isEmpty() && upgrade.replaced().observation() == null) {
                 warnings.add(
                         warning(
                                 workload.ref(),

@@ -85,6 +85,25 @@ public record Transition(
     /** The source of the CRDs that Helm creates in an install, and ignores in an upgrade. */
     public static final String CRD_FOLDER = "crds/";
 
+    /** Returns the workload as the old version had it, or null. */
+    @Nullable Workload healthy(ObjectRef ref) {
+        return healthy.workloads().stream()
+                .filter(each -> each.ref().equals(ref))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns whether a workload is not ready, and the lack of egress may be why. It is not if the
+     * old version did well without what it asked for.
+     */
+    public boolean needsEgress(Workload workload, ClusterState state) {
+        var old = healthy(workload.ref());
+        return !workload.isDone()
+                && state.isBlocked(workload)
+                && !(old != null && old.isDone() && healthy.isBlocked(old));
+    }
+
     /** Returns whether an operator, and not a manifest, decides about an object. */
     boolean isOperated(ObjectRef ref) {
         return hasOperator && !before.manifests().containsKey(ref);

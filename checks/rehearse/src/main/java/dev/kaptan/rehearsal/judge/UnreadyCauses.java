@@ -73,7 +73,11 @@ final class UnreadyCauses {
                                 Stream.of("initContainerStatuses", "containerStatuses")
                                         .flatMap(field ->
                                                 Json.at(pod, "status", field).valueStream())
-                                        .flatMap(status -> ofContainer(status, state.warning(pod))),
+                                        .flatMap(status ->
+                                                state.observation() == null
+                                                        ? ofContainer(status, state.warning(pod))
+                                                        : ofRealContainer(
+                                                                status, state.warning(pod))),
                                 PodReferences.containers(pod.path("spec")).stream()
                                         .flatMap(UnreadyCauses::ofProbes))
                         .toList();
@@ -107,6 +111,61 @@ final class UnreadyCauses {
                 : Stream.of(
                         "Container %s does not start: %s"
                                 .formatted(Json.text(status, "name"), message));
+    }
+
+    /** Leaves out what differs between two runs, which is {@link #evidence}. */
+    private static Stream<String> ofRealContainer(JsonNode status, String podWarning) {
+        var name = Json.text(status, "name");
+        var ended =
+                Json.at(
+                        status,
+                        status.path("state").has("terminated") ? "state" : "lastState",
+                        "terminated");
+        if (status.path("ready").asBoolean(false)) {
+            return Stream.empty();
+        }
+        if (Json.text(status, "state", "waiting", "reason")
+                .matches("ErrImagePull|ImagePullBackOff")) {
+            return Stream.of(
+                    "The image %s cannot be pulled.".formatted(Json.text(status, "image")));
+        }
+        if (Json.text(ended, "reason").equals("OOMKilled")) {
+            return Stream.of("Container %s exceeds its memory limit.".formatted(name));
+        }
+        if (Json.text(ended, "reason").equals("Error")
+                || (Json.text(ended, "reason").equals("Completed")
+                        && status.path("restartCount").asInt(0) > 0)) {
+            return Stream.of(
+                    "Container %s exits with code %s."
+                            .formatted(name, Json.text(ended, "exitCode")));
+        }
+        return status.path("state").has("running")
+                ? Stream.of("Container %s runs, but does not become ready.".formatted(name))
+                : ofContainer(status, podWarning);
+    }
+
+    /**
+     * Returns what the node has reported about a real Pod that fails, and what that has printed.
+     */
+    static List<String> evidence(Workload workload, ClusterState state) {
+        var observation = state.observation();
+        return observation == null
+                ? List.of()
+                : state.podsOf(workload).stream()
+                        .filter(pod ->
+                                !ClusterState.isTerminating(pod)
+                                        && !ClusterState.hasCondition(pod, "Ready"))
+                        .limit(1)
+                        .flatMap(pod ->
+                                Stream.concat(
+                                        Stream.of(state.warning(pod))
+                                                .filter(each -> !each.isEmpty()),
+                                        observation
+                                                .outputs()
+                                                .getOrDefault(ClusterState.uid(pod), "")
+                                                .lines()
+                                                .map(each -> "Output: " + each)))
+                        .toList();
     }
 
     private static Stream<String> ofProbes(JsonNode container) {

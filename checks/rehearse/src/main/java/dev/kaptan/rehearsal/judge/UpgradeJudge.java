@@ -21,6 +21,7 @@ public final class UpgradeJudge {
                     PermissionRule::apply,
                     ReadinessRule::apply,
                     EndpointRule::apply,
+                    ObservationRule::apply,
                     NetworkPolicyRule::apply,
                     SecretRule::apply,
                     RestartRule::apply,
@@ -80,8 +81,23 @@ public final class UpgradeJudge {
     public static List<String> unready(ClusterState state) {
         return state.workloads().stream()
                 .filter(each -> !each.isDone())
-                .map(each -> each.ref() + ": " + String.join(" ", UnreadyCauses.of(each, state)))
+                .map(each -> describe(each, state))
                 .toList();
+    }
+
+    /** Returns a workload that is not ready, with the cause. */
+    public static String describe(Workload workload, ClusterState state) {
+        return workload.ref()
+                + ": "
+                + (state.isBlocked(workload)
+                        ? "It tries to reach another host, which needs --allow egress. "
+                        : "")
+                + String.join(
+                        " ",
+                        Stream.concat(
+                                        UnreadyCauses.of(workload, state).stream(),
+                                        UnreadyCauses.evidence(workload, state).stream())
+                                .toList());
     }
 
     private static List<UpgradeFinding> ignoredValues(Transition upgrade) {

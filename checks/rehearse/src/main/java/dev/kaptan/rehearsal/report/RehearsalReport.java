@@ -84,10 +84,12 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
      * How much of a change was rehearsed.
      *
      * @param examined the number of objects of both versions
+     * @param containers the number of real ones that have started
      * @param notes what else the user should know, by heading
      */
     public record Coverage(
             int examined,
+            int containers,
             List<String> assumed,
             List<String> leftOut,
             Map<String, List<String>> notes) {}
@@ -110,7 +112,7 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
                     new Target(release, "", false, ""),
                     List.of(),
                     List.of(),
-                    new Coverage(0, List.of(), reasons, Map.of()),
+                    new Coverage(0, 0, List.of(), reasons, Map.of()),
                     () -> "");
         }
     }
@@ -288,6 +290,7 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
         long accepted = items.stream().filter(Item::accepted).count();
         var examined = new HashMap<String, Integer>();
         runs.forEach(run -> examined.merge(run.target.release, run.coverage.examined, Math::max));
+        int containers = runs.stream().mapToInt(each -> each.coverage.containers).sum();
         var result =
                 switch (outcome()) {
                     case SAFE -> runs.isEmpty() ? "nothing to rehearse" : "no findings";
@@ -302,13 +305,16 @@ public record RehearsalReport(String subject, List<Run> runs, Policy policy) {
                 + subject
                 + (versions().isEmpty() ? "" : ", on Kubernetes " + String.join(", ", versions()))
                 + (accepted == 0 ? "" : "; the baseline accepts %d more".formatted(accepted))
-                + "; examined %s, assumed %d, left out %d; no container was run"
+                + "; examined %s, assumed %d, left out %d; %s"
                         .formatted(
                                 count(
                                         examined.values().stream().mapToInt(each -> each).sum(),
                                         "object"),
                                 lines(Coverage::assumed).size(),
-                                leftOut().size());
+                                leftOut().size(),
+                                containers == 0
+                                        ? "no container was run"
+                                        : "ran " + count(containers, "container"));
     }
 
     private static String count(long number, String noun) {

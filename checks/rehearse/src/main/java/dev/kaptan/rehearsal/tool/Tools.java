@@ -54,6 +54,7 @@ public final class Tools implements AutoCloseable {
             Cleanups cleanups,
             ClientProcesses processes,
             Path scratch,
+            List<String> online,
             AtomicInteger paths,
             Map<List<?>, FutureTask<Path>> results) {}
 
@@ -64,8 +65,10 @@ public final class Tools implements AutoCloseable {
 
     /**
      * @param runsOperators whether programs other than Helm and kubectl will use a cluster
+     * @param online precedes each program that has no cluster
      */
-    public static Tools open(ToolSettings settings, boolean runsOperators) throws IOException {
+    public static Tools open(ToolSettings settings, boolean runsOperators, List<String> online)
+            throws IOException {
         var cleanups = new Cleanups();
         var scratch = Files.createTempDirectory("kaptan-rehearse-").toRealPath();
         cleanups.add(() -> FileTrees.delete(scratch));
@@ -76,6 +79,7 @@ public final class Tools implements AutoCloseable {
                             cleanups,
                             cleanups.own(new ClientProcesses(!runsOperators)),
                             scratch,
+                            online,
                             new AtomicInteger(),
                             new ConcurrentHashMap<>()));
         } catch (RuntimeException e) {
@@ -208,7 +212,11 @@ public final class Tools implements AutoCloseable {
         variables.putAll(more);
         variables.values().removeIf(INHERITED::equals);
         var deadline = Deadline.in(TIMEOUT);
-        try (var client = launch(command, variables, null)) {
+        try (var client =
+                launch(
+                        Stream.concat(shared.online.stream(), command.stream()).toList(),
+                        variables,
+                        null)) {
             do {
                 var code = client.exitCode();
                 if (code != null) {

@@ -41,7 +41,7 @@ class RehearsalReportTest {
                 new RehearsalReport.Target("", "default", true, version),
                 upgrade,
                 rollback,
-                new RehearsalReport.Coverage(7, List.of("It rains."), List.of(), Map.of()),
+                new RehearsalReport.Coverage(7, 0, List.of("It rains."), List.of(), Map.of()),
                 () -> "");
     }
 

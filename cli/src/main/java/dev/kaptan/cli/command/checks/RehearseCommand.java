@@ -4,6 +4,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.exploration.manifest.ManifestFiles;
 import dev.kaptan.helpers.UserException;
 import dev.kaptan.helpers.time.GoDuration;
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.observation.report.Baseline;
 import dev.kaptan.rehearsal.OperatorUpgrade;
 import dev.kaptan.rehearsal.UpgradeRehearsal;
@@ -18,6 +19,7 @@ import dev.kaptan.standalone.supervisor.install.StartupCache;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -144,6 +146,8 @@ public final class RehearseCommand implements Callable<Integer> {
                             + " ${DEFAULT-VALUE})")
     private int nodes = 1;
 
+    @Mixin private final RealPodOptions pods = new RealPodOptions();
+
     @Option(
             names = "--old-operator",
             paramLabel = "COMMAND",
@@ -217,8 +221,14 @@ public final class RehearseCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         try (var _ = new ExitDelay(CLEANUP_TIMEOUT, Thread.currentThread()::interrupt)) {
             int code = rehearse();
-            new CacheTrainer(Installation.current())
-                    .startInBackground(List.of(StartupCache.REHEARSAL));
+            if (!Enclosure.isEntered()) {
+                new CacheTrainer(Installation.current())
+                        .startInBackground(
+                                List.of(
+                                        pods.needsEnclosure()
+                                                ? StartupCache.CLUSTER
+                                                : StartupCache.REHEARSAL));
+            }
             return code;
         } catch (InterruptedException stopped) {
             return 1;
@@ -241,7 +251,15 @@ public final class RehearseCommand implements Callable<Integer> {
                     baseline == null || updateBaseline
                             ? Baseline.NONE
                             : Baseline.parse(FileLimit.MANIFEST.readString(baseline));
-            report = rehearsal().run(RehearsalReport.Policy.of(accepted, failOn));
+            var policy = RehearsalReport.Policy.of(accepted, failOn);
+            var rehearsal = rehearsal();
+            if (pods.needsEnclosure()) {
+                int code =
+                        pods.enclose(spec.root().commandLine().getParseResult().originalArgs())
+                                .run(spec.commandLine().getErr()::println);
+                return code == 0 || code == FINDINGS ? code : 1;
+            }
+            report = rehearsal.run(policy, pods.start());
         } catch (IOException | IllegalArgumentException failure) {
             write(
                     RehearsalReport.ofFailure(

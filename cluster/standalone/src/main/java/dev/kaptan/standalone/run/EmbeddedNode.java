@@ -22,6 +22,7 @@ import dev.kaptan.gateway.node.NodeStreamConnector;
 import dev.kaptan.gateway.node.ProxyRequestForwarder;
 import dev.kaptan.gateway.tls.PemFiles;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.runtime.embedded.EmbeddedEngine;
 import dev.kaptan.service.Cleanups;
 import dev.kaptan.service.FileLimit;
@@ -56,6 +57,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +85,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
     private final ClusterOptions options;
     private final ClusterPki pki;
     private final String rootCa;
+    private final Predicate<Pod> underWay;
     private volatile RequestHandler api = NO_CLUSTER;
 
     /**
@@ -92,9 +95,15 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
      * @throws StartupException if the engine does not start, or another process has the directory
      */
     public EmbeddedNode(Path directory) throws IOException, InterruptedException {
-        if (!(Platform.current().isContainerHost() && Platform.current().isRoot())) {
-            throw new UserException("--engine embedded needs Linux and root");
-        }
+        this(directory, EmbeddedNode::isUnderWay);
+    }
+
+    /**
+     * @param underWay tests whether a Pod keeps the agent busy
+     */
+    EmbeddedNode(Path directory, Predicate<Pod> underWay) throws IOException, InterruptedException {
+        requireRoot();
+        this.underWay = underWay;
         try {
             cleanups.own(DataDirectory.open(directory));
             var networks =
@@ -125,6 +134,16 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
         }
     }
 
+    static void requireRoot() {
+        if (!(Platform.current().isContainerHost() && Platform.current().isRoot())) {
+            throw new UserException("--engine embedded needs Linux and root");
+        }
+    }
+
+    ClusterOptions options() {
+        return options;
+    }
+
     private void listen() {
         var identity = PemFiles.identity(pki.file("apiserver.crt"), pki.file("apiserver.key"));
         var trusted = PemFiles.certificates(pki.file("ca.crt"));
@@ -137,7 +156,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
         listener.start(exchange -> api.handle(exchange));
     }
 
-    private void startEngine() throws IOException, InterruptedException {
+    private void startWatchdog() throws IOException {
         var command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG, "sh"));
         command.addAll(Installation.current().launcher());
         command.addAll(List.of("down", "--data-dir", options.dataDirectory().toString()));
@@ -147,6 +166,12 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
         cleanups.add(watchdog::destroyForcibly);
+    }
+
+    private void startEngine() throws IOException, InterruptedException {
+        if (!Enclosure.isEntered()) {
+            startWatchdog();
+        }
         var engine = EngineSelector.directory(options.dataDirectory());
         cleanups.add(() ->
                 new LeftoverServiceRulesCleaner(options.dataDirectory(), List.of())
@@ -252,8 +277,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
         return new Component.Status(
                 ready,
                 () ->
-                        !ready.getAsBoolean()
-                                        || pods.list().stream().anyMatch(EmbeddedNode::isUnderWay)
+                        !ready.getAsBoolean() || pods.list().stream().anyMatch(underWay)
                                 ? List.of("node-agent")
                                 : List.of());
     }

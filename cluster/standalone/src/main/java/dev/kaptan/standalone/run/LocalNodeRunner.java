@@ -83,7 +83,7 @@ public record LocalNodeRunner(
     /**
      * Skips the shutdown, because the next process of the cluster may start another agent at once.
      */
-    private static void haltWithParent() {
+    static void haltWithParent() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException closed) {

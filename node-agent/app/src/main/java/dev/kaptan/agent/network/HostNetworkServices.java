@@ -15,6 +15,7 @@ import dev.kaptan.client.workqueue.ControllerFactory;
 import dev.kaptan.helpers.net.IpAddress;
 import dev.kaptan.helpers.net.IpFamily;
 import dev.kaptan.helpers.net.IpPrefix;
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.UserNamespace;
@@ -160,7 +161,7 @@ public final class HostNetworkServices implements PodNetworkRules, AutoCloseable
             var cache = policies == null ? null : informers.of(NetworkPolicy.class);
             // A network that Kaptan has created has no firewall, and must not outlive its cluster.
             var guard =
-                    Rootless.isEntered() || NodeNamespace.isEntered()
+                    Rootless.isEntered() || NodeNamespace.isEntered() || Enclosure.isEntered()
                             ? null
                             : new ReloadGuard(
                                     host,

@@ -2,6 +2,7 @@ package dev.kaptan.agent.volume;
 
 import dev.kaptan.agent.container.SandboxSpecFactory;
 import dev.kaptan.agent.spec.PodAccessors;
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.service.FileLimit;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -50,7 +51,8 @@ public final class KubeletManagedFileWriter {
             var cluster = dns.get();
             new ShutdownSpecs(directories)
                     .write(pod, cluster.nodeAddresses().stream().findFirst().orElse(null));
-            var desired = ResolvConf.of(pod, readHost("resolv.conf"), cluster);
+            var host = Enclosure.isClosed() ? "" : readHost("resolv.conf");
+            var desired = ResolvConf.of(pod, host, cluster);
             var fitting = desired.truncated();
             // Unlike a kubelet's, the cluster DNS servers can change during a sandbox's life.
             var version = sandboxId + " " + cluster.servers();

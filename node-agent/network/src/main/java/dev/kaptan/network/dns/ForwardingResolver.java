@@ -1,5 +1,6 @@
 package dev.kaptan.network.dns;
 
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.linux.NodeNamespace;
 import dev.kaptan.service.FileLimit;
 
@@ -84,7 +85,7 @@ final class ForwardingResolver implements UpstreamResolver {
     private static Message send(InetSocketAddress server, Message question, boolean overTcp)
             throws IOException {
         var resolver = new SimpleResolver(server);
-        if (NodeNamespace.isEntered()) {
+        if (NodeNamespace.isEntered() || Enclosure.isOpen()) {
             resolver.setIoClientFactory(new HostSocketTransport());
         }
         resolver.setTimeout(TIMEOUT);

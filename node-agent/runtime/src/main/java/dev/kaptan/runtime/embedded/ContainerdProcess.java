@@ -1,6 +1,7 @@
 package dev.kaptan.runtime.embedded;
 
 import dev.kaptan.helpers.time.Deadline;
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.linux.ProcessDefaults;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.service.CpuQuota;
@@ -106,12 +107,13 @@ final class ContainerdProcess {
         Files.deleteIfExists(files.socket());
         var builder =
                 new ProcessBuilder(
-                                Rootless.onClusterNetwork(
-                                        List.of(
-                                                "setsid",
-                                                engineBinaries.containerd().toString(),
-                                                "--config",
-                                                files.config().toString())))
+                                Enclosure.onHostNetwork(
+                                        Rootless.onClusterNetwork(
+                                                List.of(
+                                                        "setsid",
+                                                        engineBinaries.containerd().toString(),
+                                                        "--config",
+                                                        files.config().toString()))))
                         .directory(files.directory().toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()))

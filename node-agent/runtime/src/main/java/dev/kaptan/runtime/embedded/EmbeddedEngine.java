@@ -219,7 +219,7 @@ public final class EmbeddedEngine {
                                             snapshotter,
                                             !allowsNegativeOomScores(),
                                             settings.registries(),
-                                            files.hasSeparateNodes())
+                                            files.needsWrappers())
                                     .text();
             if (snapshotter == Snapshotter.NATIVE && !config.equals(writtenConfig())) {
                 progress.accept(

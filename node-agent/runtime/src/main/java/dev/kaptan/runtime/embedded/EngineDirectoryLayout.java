@@ -1,5 +1,6 @@
 package dev.kaptan.runtime.embedded;
 
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.runtime.ContainerRuntimeException;
 import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 
@@ -125,6 +126,11 @@ record EngineDirectoryLayout(Path directory) {
 
     boolean hasSeparateNodes() {
         return Files.exists(nodeRange());
+    }
+
+    /** Returns whether a node is on another network than containerd. */
+    boolean needsWrappers() {
+        return hasSeparateNodes() || Enclosure.isEntered();
     }
 
     String nodeBridge() {

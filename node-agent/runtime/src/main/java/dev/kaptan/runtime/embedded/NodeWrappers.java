@@ -3,6 +3,7 @@ package dev.kaptan.runtime.embedded;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 
 import dev.kaptan.helpers.text.ShellQuoting;
+import dev.kaptan.linux.Enclosure;
 import dev.kaptan.runtime.cgroup.HostCapabilities;
 import dev.kaptan.service.DurableFiles;
 
@@ -114,13 +115,17 @@ record NodeWrappers(EngineDirectoryLayout files) {
         for (var node : nodes.reversed()) {
             boolean first = node.equals(nodes.getFirst());
             var namespace =
-                    first || !files.hasSeparateNodes() ? "" : files.namespace(node).toString();
-            if (files.hasSeparateNodes()) {
+                    Enclosure.isEntered()
+                            ? Enclosure.NETWORK.toString()
+                            : first || !files.hasSeparateNodes()
+                                    ? ""
+                                    : files.namespace(node).toString();
+            if (files.needsWrappers()) {
                 write(
                         node,
                         RUNC.formatted(
                                 ShellQuoting.quote(binaries.runc().toString()),
-                                first ? "" : "nsenter --net=" + namespace,
+                                namespace.isEmpty() ? "" : "nsenter --net=" + namespace,
                                 node));
             }
             cases.add(
@@ -199,7 +204,7 @@ record NodeWrappers(EngineDirectoryLayout files) {
         var directory = Files.createDirectories(files.cniLaunchers());
         try (var plugins = Files.newDirectoryStream(files.cniPlugins())) {
             for (var plugin : plugins) {
-                boolean direct = Files.isSymbolicLink(plugin) && !files.hasSeparateNodes();
+                boolean direct = Files.isSymbolicLink(plugin) && !files.needsWrappers();
                 link(
                         directory.resolve(plugin.getFileName()),
                         direct ? plugin : files.wrapper("cni"));

@@ -4,6 +4,7 @@ import dev.kaptan.benchmarks.Benchmark;
 import dev.kaptan.benchmarks.BenchmarkReport;
 import dev.kaptan.benchmarks.process.LocalCommandRunner;
 import dev.kaptan.benchmarks.servers.TargetTable.Target;
+import dev.kaptan.runtime.builtin.BuiltInImage;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,15 +13,16 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Compares a rehearsal with starting upstream's control plane and running the same two Helm
- * commands.
+ * commands. With real Pods, upstream also has its kubelet, and Helm waits for the Pods.
  */
 @Command(
         name = "rehearse",
-        description = "kaptan rehearse of a small chart, beside Helm on a new Kubernetes")
+        description = "kaptan rehearse of a small chart, beside Helm on a new Kubernetes (root)")
 public final class RehearsalBenchmark implements Benchmark {
 
     private static final String TEMPLATE =
@@ -43,7 +45,12 @@ public final class RehearsalBenchmark implements Benchmark {
               selector: {matchLabels: {app: web}}
               template:
                 metadata: {labels: {app: web}}
-                spec: {containers: [{name: web, image: "example.org/web:{{ .Chart.Version }}"}]}
+                spec:
+                  containers:
+                  - name: web
+                    image: %s
+                    env: [{name: VERSION, value: "{{ .Chart.Version }}"}]
+                    readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}
             """;
 
     private static final String RELEASE =
@@ -122,30 +129,45 @@ public final class RehearsalBenchmark implements Benchmark {
     }
 
     private BenchmarkReport oneChart() throws IOException, InterruptedException {
+        var table = new TargetTable(options.selection.sides());
         try (var planes = new ControlPlanes(options)) {
-            var charts = charts(planes.directory());
-            planes.prepare(cluster -> cluster.client().getKubernetesVersion());
-            var sides = planes.sides();
-            var seconds =
-                    AlternatingRounds.of(
-                            "rehearse",
-                            sides.size(),
-                            1,
-                            options.rounds,
-                            (server, _) ->
-                                    sides.get(server) == Side.KUBERNETES
-                                            ? upgrade(planes.all().get(server), charts)
-                                            : rehearse(sides.get(server), charts));
-            var table = new TargetTable(sides);
             table.add(
                     "Start, install and upgrade, s",
-                    seconds,
+                    measure(planes, false),
                     each -> each,
                     2,
                     Target.atMost(1),
                     Target.atMost(0.4));
-            return table.report();
         }
+        try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated(), null)) {
+            table.add(
+                    "The same with real Pods, s",
+                    measure(planes, true),
+                    each -> each,
+                    2,
+                    Target.atMost(0.5));
+        }
+        return table.report();
+    }
+
+    private AlternatingRounds<Double> measure(ControlPlanes planes, boolean realPods)
+            throws IOException, InterruptedException {
+        var charts = charts(planes.directory());
+        var arguments = new ArrayList<>(charts);
+        if (realPods) {
+            arguments.add("--engine=embedded");
+        }
+        planes.prepare(cluster -> cluster.client().getKubernetesVersion());
+        var sides = planes.sides();
+        return AlternatingRounds.of(
+                "rehearse",
+                sides.size(),
+                1,
+                options.rounds,
+                (server, _) ->
+                        sides.get(server) == Side.KUBERNETES
+                                ? upgrade(planes.all().get(server), charts, realPods)
+                                : rehearse(sides.get(server), arguments));
     }
 
     private static List<String> charts(Path directory) throws IOException {
@@ -155,30 +177,34 @@ public final class RehearsalBenchmark implements Benchmark {
 
     private static String chart(Path chart, String version) throws IOException {
         Files.writeString(
-                Files.createDirectories(chart.resolve("templates")).resolve("web.yaml"), TEMPLATE);
+                Files.createDirectories(chart.resolve("templates")).resolve("web.yaml"),
+                TEMPLATE.formatted(BuiltInImage.HELLO.reference()));
         Files.writeString(
                 chart.resolve("Chart.yaml"),
                 "{apiVersion: v2, name: web, version: " + version + "}");
         return chart.toString();
     }
 
-    private double rehearse(Side side, List<String> versions)
+    private double rehearse(Side side, List<String> arguments)
             throws IOException, InterruptedException {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                options.selection.command(side).toString(),
+                                "rehearse",
+                                "--helm=" + helm));
+        command.addAll(arguments);
         long begin = System.nanoTime();
-        LocalCommandRunner.run(
-                options.selection.command(side).toString(),
-                "rehearse",
-                "--helm=" + helm,
-                versions.getFirst(),
-                versions.getLast());
+        LocalCommandRunner.run(command.toArray(String[]::new));
         return RunningCluster.secondsSince(begin);
     }
 
-    /** Does not wait for any Pod, and does not count the shutdown. */
-    private double upgrade(ControlPlanes.ControlPlane plane, List<String> charts)
+    /** Does not count the shutdown. */
+    private double upgrade(ControlPlanes.ControlPlane plane, List<String> charts, boolean realPods)
             throws IOException, InterruptedException {
+        var kubeconfig = "--kubeconfig=" + plane.kubeconfig();
         long begin = System.nanoTime();
-        return plane.measure(_ -> {
+        return plane.measure(cluster -> {
             for (var chart : charts) {
                 LocalCommandRunner.run(
                         helm,
@@ -186,9 +212,17 @@ public final class RehearsalBenchmark implements Benchmark {
                         "--install",
                         "app",
                         chart,
-                        "--kubeconfig=" + plane.kubeconfig());
+                        kubeconfig,
+                        "--wait=" + (realPods ? "watcher" : "hookOnly"));
             }
-            return RunningCluster.secondsSince(begin);
+            double seconds = RunningCluster.secondsSince(begin);
+            if (realPods) {
+                LocalCommandRunner.run(helm, "uninstall", "app", kubeconfig);
+                RunningCluster.await(
+                        "the end of the Pods",
+                        () -> cluster.isEmpty("/api/v1/pods?labelSelector=app"));
+            }
+            return seconds;
         });
     }
 }

@@ -29,7 +29,7 @@ public record Uplink(Path fetched, Path pidFile) {
      * It forwards no ports, and does not lead Pods to the host's loopback. By default it would also
      * copy the host's address, which Pods could then not reach.
      */
-    private static final String OPTIONS =
+    static final String OPTIONS =
             "--quiet --stderr --runas 0:0 --no-netns-quit --config-net --ns-ifname "
                     + Rootless.UPLINK
                     + " --address 169.254.78.2 --netmask 30 --gateway 169.254.78.1 --no-map-gw"
