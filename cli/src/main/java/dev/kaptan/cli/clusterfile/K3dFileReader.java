@@ -3,6 +3,7 @@ package dev.kaptan.cli.clusterfile;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.PortMapping;
+import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
@@ -174,18 +175,23 @@ final class K3dFileReader {
         var volume = entry.keys("volume nodeFilters").get("volume");
         var parts = volume.text().split(":", -1);
         var target = expandShortcut(parts[Math.min(1, parts.length - 1)]);
-        if (parts[0].matches("\\w[-\\w.]*") && !MountReader.isState(Path.of(target))) {
-            if (target.equals(MountReader.K3S_STORAGE)) {
-                volume.note("has no effect: claims are in the data directory");
-            } else {
-                volume.refuse("is not supported: Kaptan's nodes cannot mount a Docker volume");
-            }
-        } else {
-            boolean readOnly = parts.length > 2 && List.of(parts[2].split(",")).contains("ro");
-            nodesOf(entry)
-                    .forEach(node ->
-                            options.mounts().read(parts[0], target, readOnly, node, volume));
+        boolean named = parts[0].matches("\\w[-\\w.]*");
+        if (named && target.equals(MountReader.K3S_STORAGE)) {
+            volume.note("has no effect: claims are in the data directory");
+            return;
         }
+        if (named && !MountReader.isState(Path.of(target))) {
+            volume.note("is a directory, without the files of Docker's volume " + parts[0]);
+        }
+        var source = named ? namedVolume(parts[0]).toString() : parts[0];
+        boolean readOnly = parts.length > 2 && List.of(parts[2].split(",")).contains("ro");
+        nodesOf(entry)
+                .forEach(node -> options.mounts().read(source, target, readOnly, node, volume));
+    }
+
+    /** Like Docker's volume, it is shared by all that name it, and outlives the cluster. */
+    private static Path namedVolume(String name) {
+        return UserDirectories.data().resolve("kaptan-volumes").resolve(name);
     }
 
     private void readPort(FileField entry) {

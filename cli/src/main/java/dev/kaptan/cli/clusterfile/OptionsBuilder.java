@@ -243,9 +243,14 @@ final class OptionsBuilder {
 
     /** Leaves the Pod network or the service proxy to an add-on. */
     void disableNetwork(BuiltInComponent part, int nodes, FileField field) {
+        var disabled = flags.getOrDefault(ClusterSetting.DISABLE, part.key());
+        if (!ClusterSetting.DISABLE.split(disabled).contains(part.key())) {
+            field.note("has no effect: --disable overrides it, so install no other " + part.key());
+            return;
+        }
         if (nodes > 1) {
             field.refuse(
-                    "is not supported with several nodes: another %s runs only on a cluster of one"
+                    "is not supported with several nodes: another %s runs only on a cluster of one. Pass --disable none to keep Kaptan's, with its NetworkPolicies"
                             .formatted(part.key()));
         }
         add(ClusterSetting.DISABLE, part.key(), field);

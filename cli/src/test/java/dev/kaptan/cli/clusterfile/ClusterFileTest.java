@@ -9,6 +9,7 @@ import dev.kaptan.runtime.docker.DockerLogins;
 import dev.kaptan.standalone.datadir.ClusterConfig;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.RegistriesFile;
+import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -203,6 +204,25 @@ class ClusterFileTest {
         var text = KIND + "nodes: [{image: 'kindest/node:v1.31.0'}]";
         assertThat(read(text, Map.of(ClusterSetting.KUBERNETES_VERSION, "1.34")).settings())
                 .doesNotContainKey(ClusterSetting.KUBERNETES_VERSION);
+    }
+
+    @Test
+    void disableOnTheCommandLineKeepsKaptansNetworkOnSeveralNodes() throws IOException {
+        var text = KIND + "networking: {disableDefaultCNI: true}\nnodes: [{}, {role: worker}]";
+
+        assertThat(problemsOf(text)).singleElement().asString().contains("Pass --disable none");
+        assertThat(read(text, Map.of(ClusterSetting.DISABLE, "none")).settings())
+                .doesNotContainKey(ClusterSetting.ENGINE);
+        assertThatThrownBy(() -> read(text, Map.of(ClusterSetting.DISABLE, "ingress,cni")))
+                .hasMessageContaining("several nodes");
+    }
+
+    @Test
+    void aNamedVolumeIsOneDirectoryForAllNodes() throws IOException {
+        var mount = "node-mount " + UserDirectories.data() + "/kaptan-volumes/work:/work:ro@k3d-a-";
+
+        assertThat(flagsOf(K3D + "name: a\nagents: 1\nvolumes: [{volume: 'work:/work:ro'}]"))
+                .contains(mount + "server-0", mount + "agent-0");
     }
 
     @Test
