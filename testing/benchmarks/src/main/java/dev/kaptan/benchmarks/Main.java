@@ -4,18 +4,24 @@ import dev.kaptan.benchmarks.etcd.EtcdBenchmark;
 import dev.kaptan.benchmarks.network.IngressProxyBenchmark;
 import dev.kaptan.benchmarks.network.ServiceDnsBenchmark;
 import dev.kaptan.benchmarks.network.ServiceProxyBenchmark;
+import dev.kaptan.benchmarks.servers.AdmissionBenchmark;
 import dev.kaptan.benchmarks.servers.ApiServerComparisonBenchmark;
+import dev.kaptan.benchmarks.servers.ChartBenchmark;
 import dev.kaptan.benchmarks.servers.CheckoutBenchmark;
 import dev.kaptan.benchmarks.servers.CloneBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestStartupBenchmark;
 import dev.kaptan.benchmarks.servers.EnvtestSuiteBenchmark;
 import dev.kaptan.benchmarks.servers.FailoverBenchmark;
 import dev.kaptan.benchmarks.servers.FirstPodBenchmark;
+import dev.kaptan.benchmarks.servers.ImageLoadBenchmark;
 import dev.kaptan.benchmarks.servers.KubernetesComparisonBenchmark;
 import dev.kaptan.benchmarks.servers.LifecycleBenchmark;
+import dev.kaptan.benchmarks.servers.ManifestsBenchmark;
 import dev.kaptan.benchmarks.servers.NodeAgentBenchmark;
 import dev.kaptan.benchmarks.servers.RehearsalBenchmark;
 import dev.kaptan.benchmarks.servers.ScaleBenchmark;
+import dev.kaptan.benchmarks.servers.ServiceThroughputBenchmark;
+import dev.kaptan.benchmarks.servers.SnapshotBenchmark;
 import dev.kaptan.benchmarks.servers.StreamsBenchmark;
 import dev.kaptan.benchmarks.testing.JunitStartupBenchmark;
 
@@ -43,6 +49,12 @@ import picocli.CommandLine.ScopeType;
             CheckoutBenchmark.class,
             ApiServerComparisonBenchmark.class,
             CloneBenchmark.class,
+            SnapshotBenchmark.class,
+            ImageLoadBenchmark.class,
+            ManifestsBenchmark.class,
+            ChartBenchmark.class,
+            AdmissionBenchmark.class,
+            ServiceThroughputBenchmark.class,
             EtcdBenchmark.class,
             JunitStartupBenchmark.class,
             EnvtestStartupBenchmark.class,

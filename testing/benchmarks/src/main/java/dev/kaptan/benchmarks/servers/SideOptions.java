@@ -55,6 +55,14 @@ final class SideOptions {
         return sides;
     }
 
+    /** Leaves only Kaptan's sides, for a feature that Kubernetes lacks. */
+    void omitKubernetes() {
+        selected = sides().stream().filter(side -> side != Side.KUBERNETES).toList();
+        if (selected.isEmpty()) {
+            throw new IllegalArgumentException("Kubernetes does not have this feature");
+        }
+    }
+
     /** Returns the {@code kaptan} command of a side. Kubernetes gets its keys from the JVM form. */
     Path command(Side side) {
         return switch (side) {

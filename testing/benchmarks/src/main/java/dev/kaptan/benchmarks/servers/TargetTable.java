@@ -52,7 +52,8 @@ final class TargetTable {
         this(sides, sides.getLast().title());
     }
 
-    private TargetTable(List<Side> sides, String other) {
+    /** Gives the last side another title. */
+    TargetTable(List<Side> sides, String other) {
         this.sides = sides;
         var columns = new ArrayList<>(List.of("Measurement", other));
         sides.subList(0, sides.size() - 1)
