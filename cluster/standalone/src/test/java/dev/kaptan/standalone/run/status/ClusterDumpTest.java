@@ -54,7 +54,8 @@ class ClusterDumpTest {
     @Test
     void writesALogWhileItArrivesAndGoesOnPastOneThatFails() throws IOException {
         var layout = new DataDirectoryLayout(data);
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::respond);
         server.start();
         Files.writeString(
