@@ -128,14 +128,7 @@ public final class ImageLoadBenchmark implements Benchmark {
     private static double load(KaptanLauncher kaptan, String source)
             throws IOException, InterruptedException {
         LocalCommandRunner.run("sync", "-f", kaptan.data().toString());
-        // A baseline may be from before the command "image".
-        boolean isCurrent =
-                LocalCommandRunner.run(kaptan.script().toString(), "--help").contains("\n  image ");
-        return seconds(() ->
-                kaptan.run(
-                        isCurrent
-                                ? new String[] {"image", "load", source}
-                                : new String[] {"load", source}));
+        return seconds(() -> kaptan.run("image", "load", source));
     }
 
     private static String rebuild(Path work, String base, String name)
