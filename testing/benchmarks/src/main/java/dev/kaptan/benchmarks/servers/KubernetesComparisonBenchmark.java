@@ -1,5 +1,7 @@
 package dev.kaptan.benchmarks.servers;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import static dev.kaptan.benchmarks.servers.TargetTable.Target.atLeast;
 import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
 
@@ -32,7 +34,7 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
     /** The size of the measured workloads relative to those that warm up this JVM. */
     private static final int WARM_UP_DIVISOR = 4;
 
-    private static final String PODS = "/api/v1/namespaces/default/pods";
+    private static final int WARM_DEPLOYMENTS = 5;
 
     /** The processes of a control plane that has several, in the order of their start. */
     private static final List<String> PROCESSES =
@@ -42,11 +44,12 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
         RESTART,
         IDLE,
         SCHEDULE,
+        WARM,
         REQUESTS
     }
 
     @Option(names = "--rows", split = ",", description = "Any of ${COMPLETION-CANDIDATES}")
-    private List<Row> rows = List.of(Row.values());
+    private List<Row> rows = List.of(Row.RESTART, Row.IDLE, Row.SCHEDULE, Row.REQUESTS);
 
     @Option(names = "--nodes")
     private int nodes = 200;
@@ -72,6 +75,7 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
                     case RESTART -> compareRestarts(planes, table);
                     case IDLE -> compareIdleUsage(planes, table);
                     case SCHEDULE -> compareScheduling(planes, table);
+                    case WARM -> compareWarmScheduling(planes, table);
                     case REQUESTS -> compareRequests(planes, table);
                 }
             }
@@ -158,12 +162,8 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
         var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
         try {
             RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
-            long begin = System.nanoTime();
-            cluster.createDeployment("default", "load", replicas);
-            RunningCluster.await(
-                    "the bindings", Duration.ofMillis(250), () -> areAllBound(cluster));
             return new SchedulingRun(
-                    RunningCluster.secondsSince(begin),
+                    deploy(cluster, 1),
                     cluster.server().residentMegabytes(),
                     IntStream.range(0, before.size())
                             .mapToObj(i -> processes.get(i).cpuSeconds() - before.get(i))
@@ -173,16 +173,56 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
         }
     }
 
+    private void compareWarmScheduling(ControlPlanes planes, TargetTable table)
+            throws IOException, InterruptedException {
+        table.add(
+                "%d more replicas once warm, s".formatted(replicas),
+                planes.onNewClusters("warm", this::scheduleWarm),
+                seconds -> seconds,
+                1,
+                _ -> atMost(0.5));
+    }
+
+    /** Returns the best time of Kubernetes, or the mean of Kaptan's last two. */
+    private double scheduleWarm(RunningCluster cluster) throws IOException, InterruptedException {
+        cluster.endpoint().await("/api/v1/namespaces/default/serviceaccounts/default");
+        var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
+        try {
+            RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
+            var seconds = new ArrayList<Double>();
+            while (seconds.size() < WARM_DEPLOYMENTS) {
+                seconds.add(deploy(cluster, seconds.size() + 1));
+            }
+            System.err.println("Deployments: " + seconds);
+            return cluster.server() instanceof UpstreamControlPlane
+                    ? Collections.min(seconds)
+                    : (seconds.removeLast() + seconds.removeLast()) / 2;
+        } finally {
+            simulated.stop();
+        }
+    }
+
+    /** Creates the Deployment of this number, and returns the seconds until its Pods are bound. */
+    private double deploy(RunningCluster cluster, int number) throws InterruptedException {
+        long begin = System.nanoTime();
+        cluster.createDeployment("default", "load-" + number, replicas);
+        RunningCluster.await(
+                "the bindings",
+                Duration.ofMillis(250),
+                () -> areAllBound(cluster, number * replicas));
+        return RunningCluster.secondsSince(begin);
+    }
+
     /** Polls, because a busy kube-apiserver ends a watch of all Pods again and again. */
-    private boolean areAllBound(RunningCluster cluster) {
+    private static boolean areAllBound(RunningCluster cluster, int pods) {
         var first =
                 cluster.client()
                         .pods()
                         .inNamespace("default")
                         .list(new ListOptionsBuilder().withLimit(1L).build());
         long others = Objects.requireNonNullElse(first.getMetadata().getRemainingItemCount(), 0L);
-        return first.getItems().size() + others == replicas
-                && cluster.isEmpty(PODS + "?fieldSelector=spec.nodeName%3D");
+        return first.getItems().size() + others == pods
+                && cluster.isEmpty(RunningCluster.PODS + "?fieldSelector=spec.nodeName%3D");
     }
 
     private void compareRequests(ControlPlanes planes, TargetTable table)
