@@ -1,5 +1,7 @@
 package dev.kaptan.rehearsal.judge;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,18 +30,36 @@ final class ObservationRule {
                         .forEach(port -> findings.add(refusal(port)));
             }
         }
-        var last = upgrade.replaced().observation();
-        if (before != null && last != null) {
-            for (var claim : upgrade.replaced().ofKind("PersistentVolumeClaim")) {
-                var old = before.files().get(ClusterState.uid(claim));
-                var now = last.files().get(ClusterState.uid(claim));
-                var gone = old == null || now == null ? List.<String>of() : gone(old, now);
-                if (!gone.isEmpty()) {
-                    findings.add(loss(ObjectRef.of(claim), gone));
-                }
+        for (var claim : upgrade.replaced().ofKind("PersistentVolumeClaim")) {
+            var old = filesOf(claim, upgrade.healthy());
+            var upgraded = filesOf(claim, upgrade.after().state());
+            var now = filesOf(claim, upgrade.replaced());
+            if (old == null || upgraded == null || now == null) {
+                continue;
+            }
+            var gone = gone(old, now);
+            var change = DataDirectoryChange.find(old, upgraded, now);
+            if (!gone.isEmpty()) {
+                findings.add(loss(ObjectRef.of(claim), gone));
+            } else if (change != null) {
+                findings.add(abandonment(ObjectRef.of(claim), change));
             }
         }
         return findings;
+    }
+
+    private static @Nullable Map<String, String> filesOf(JsonNode claim, ClusterState state) {
+        var observation = state.observation();
+        return observation == null ? null : observation.files().get(ClusterState.uid(claim));
+    }
+
+    private static UpgradeFinding abandonment(ObjectRef claim, DataDirectoryChange change) {
+        return UpgradeFinding.of(
+                Verdict.DELETED,
+                claim,
+                "The application now uses a second set of its files in /%s, and not those in /%s."
+                        .formatted(change.to(), change.from()),
+                "Keep the data directory, or move the files before the application starts.");
     }
 
     private static UpgradeFinding refusal(Observation.Port port) {
