@@ -33,7 +33,8 @@ record DataDirectoryChange(String from, String to) {
         });
         var written =
                 restarted.keySet().stream()
-                        .filter(path -> !restarted.getOrDefault(path, "").equals(upgraded.get(path)))
+                        .filter(path ->
+                                !restarted.getOrDefault(path, "").equals(upgraded.get(path)))
                         .toList();
         return twins.entrySet().stream()
                 .filter(each -> each.getValue() > Math.max(1, old.size() / 2))

@@ -1,7 +1,9 @@
 package dev.kaptan.rehearsal.judge;
 
 import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.JsonNode;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
