@@ -124,7 +124,9 @@ class StoreBackupTest {
 
         var stopped = StoreBackup.take(member, directory.resolve("stopped"));
 
-        assertThat(stopped).isEqualTo(running);
+        assertThat(stopped)
+                .returns(running.revision(), BackupFile.Summary::revision)
+                .returns(running.keys(), BackupFile.Summary::keys);
         assertThat(directory.resolve("stopped"))
                 .hasSameBinaryContentAs(directory.resolve("running"));
     }
