@@ -316,7 +316,7 @@ class RehearseRealPodsIT extends RehearseFixture {
                                             each.info()
                                                     .commandLine()
                                                     .orElse("")
-                                                    .endsWith("sleep 86399")));
+                                                    .endsWith(" 86399")));
             started = descendants().toList();
             engine = EngineSelector.directory(enclosures().getFirst().resolve("node"));
             assertThat(cgroups(engine)).isNotEmpty();
