@@ -109,10 +109,7 @@ final class SpdyServerConnection implements TunnelConnection.Backend {
     @Override
     public void end() {
         disconnected.countDown();
-        try (var unsent = responses.input()) {
-            threads.execute(streams::close);
-        } catch (IOException e) {
-            throw new IllegalStateException("failed to close an in-memory pipe", e);
-        }
+        responses.closeReader();
+        threads.execute(streams::close);
     }
 }

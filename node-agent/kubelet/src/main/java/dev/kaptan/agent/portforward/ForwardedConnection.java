@@ -78,7 +78,7 @@ final class ForwardedConnection {
             Thread.currentThread().interrupt();
             return "the node agent is stopping";
         } finally {
-            requests.input().close();
+            requests.closeReader();
         }
     }
 
@@ -122,8 +122,8 @@ final class ForwardedConnection {
     /** Closes the connection because the client has aborted it. */
     void abort() {
         var opened = connection.getAndSet(ABORTED);
+        requests.closeReader();
         try {
-            requests.input().close();
             if (opened != null) {
                 opened.close();
             }

@@ -130,15 +130,7 @@ final class DockerStreamSession implements StreamSession {
     @Override
     public void close() {
         stream.close();
-        closeQuietly(stdout.input());
-        closeQuietly(stderr.input());
-    }
-
-    private static void closeQuietly(InputStream pipe) {
-        try {
-            pipe.close();
-        } catch (IOException e) {
-            throw new IllegalStateException("failed to close an in-memory pipe", e);
-        }
+        stdout.closeReader();
+        stderr.closeReader();
     }
 }

@@ -125,10 +125,6 @@ final class SpdyPortConnection implements PortConnection {
     @Override
     public void close() {
         connection.close();
-        try {
-            responses.input().close();
-        } catch (IOException e) {
-            throw new IllegalStateException("failed to close an in-memory pipe", e);
-        }
+        responses.closeReader();
     }
 }

@@ -169,11 +169,7 @@ final class SpdyStreamSession implements StreamSession {
     @Override
     public void close() {
         connection.close();
-        try {
-            stdout.input().close();
-            stderr.input().close();
-        } catch (IOException e) {
-            throw new IllegalStateException("failed to close an in-memory pipe", e);
-        }
+        stdout.closeReader();
+        stderr.closeReader();
     }
 }
