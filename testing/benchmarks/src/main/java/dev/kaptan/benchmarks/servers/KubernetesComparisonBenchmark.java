@@ -1,7 +1,5 @@
 package dev.kaptan.benchmarks.servers;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import static dev.kaptan.benchmarks.servers.TargetTable.Target.atLeast;
 import static dev.kaptan.benchmarks.servers.TargetTable.Target.atMost;
 
@@ -19,6 +17,8 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -153,24 +153,33 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
      */
     private record SchedulingRun(double seconds, double megabytes, List<Double> cpuSeconds) {}
 
-    /** The Nodes do not run the Pods. */
+    /** Runs a workload once the Nodes are schedulable. They do not run the Pods. */
+    private <T> T withNodes(RunningCluster cluster, ControlPlanes.Workload<T> workload)
+            throws IOException, InterruptedException {
+        var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
+        try {
+            RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
+            return workload.run(cluster);
+        } finally {
+            simulated.stop();
+        }
+    }
+
     private SchedulingRun schedule(RunningCluster cluster)
             throws IOException, InterruptedException {
         cluster.endpoint().await("/api/v1/namespaces/default/serviceaccounts/default");
         var processes = cluster.server().processes();
         var before = processes.stream().map(ProcessUsage::cpuSeconds).toList();
-        var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
-        try {
-            RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
-            return new SchedulingRun(
-                    deploy(cluster, 1),
-                    cluster.server().residentMegabytes(),
-                    IntStream.range(0, before.size())
-                            .mapToObj(i -> processes.get(i).cpuSeconds() - before.get(i))
-                            .toList());
-        } finally {
-            simulated.stop();
-        }
+        return withNodes(
+                cluster,
+                _ ->
+                        new SchedulingRun(
+                                deploy(cluster, 1),
+                                cluster.server().residentMegabytes(),
+                                IntStream.range(0, before.size())
+                                        .mapToObj(
+                                                i -> processes.get(i).cpuSeconds() - before.get(i))
+                                        .toList()));
     }
 
     private void compareWarmScheduling(ControlPlanes planes, TargetTable table)
@@ -183,23 +192,21 @@ public final class KubernetesComparisonBenchmark implements Benchmark {
                 _ -> atMost(0.5));
     }
 
-    /** Returns the best time of Kubernetes, or the mean of Kaptan's last two. */
     private double scheduleWarm(RunningCluster cluster) throws IOException, InterruptedException {
         cluster.endpoint().await("/api/v1/namespaces/default/serviceaccounts/default");
-        var simulated = BenchmarkNodes.passive(cluster.client(), nodes);
-        try {
-            RunningCluster.await("the Nodes", Duration.ofSeconds(1), simulated::areSchedulable);
-            var seconds = new ArrayList<Double>();
-            while (seconds.size() < WARM_DEPLOYMENTS) {
-                seconds.add(deploy(cluster, seconds.size() + 1));
-            }
-            System.err.println("Deployments: " + seconds);
-            return cluster.server() instanceof UpstreamControlPlane
-                    ? Collections.min(seconds)
-                    : (seconds.removeLast() + seconds.removeLast()) / 2;
-        } finally {
-            simulated.stop();
+        return withNodes(cluster, this::deployInTurn);
+    }
+
+    /** Returns the best time of Kubernetes, or the mean of Kaptan's last two. */
+    private double deployInTurn(RunningCluster cluster) throws InterruptedException {
+        var seconds = new ArrayList<Double>();
+        while (seconds.size() < WARM_DEPLOYMENTS) {
+            seconds.add(deploy(cluster, seconds.size() + 1));
         }
+        System.err.println("Deployments: " + seconds);
+        return cluster.server() instanceof UpstreamControlPlane
+                ? Collections.min(seconds)
+                : (seconds.removeLast() + seconds.removeLast()) / 2;
     }
 
     /** Creates the Deployment of this number, and returns the seconds until its Pods are bound. */
