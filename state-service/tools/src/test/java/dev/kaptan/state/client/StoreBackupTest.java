@@ -60,6 +60,10 @@ class StoreBackupTest {
                                 .build());
     }
 
+    private static List<Object> facts(BackupFile.Summary summary) {
+        return List.of(summary.bytes(), summary.kaptanFormat(), summary.revision(), summary.keys());
+    }
+
     @Test
     void isConsistentAtOneRevisionDuringConcurrentWrites() throws Exception {
         for (int i = 0; i < 500; i++) {
@@ -79,7 +83,7 @@ class StoreBackupTest {
                 // Each write created one key, starting at revision 2.
                 assertThat(summary.keys()).isEqualTo((int) summary.revision() - 1);
                 assertThat(summary.keys()).isGreaterThanOrEqualTo(500);
-                assertThat(new BackupFile(file).read().revision()).isEqualTo(summary.revision());
+                assertThat(facts(new BackupFile(file).verify())).isEqualTo(facts(summary));
             }
             stop.set(true);
         }
@@ -124,9 +128,7 @@ class StoreBackupTest {
 
         var stopped = StoreBackup.take(member, directory.resolve("stopped"));
 
-        assertThat(stopped)
-                .returns(running.revision(), BackupFile.Summary::revision)
-                .returns(running.keys(), BackupFile.Summary::keys);
+        assertThat(facts(stopped)).isEqualTo(facts(running));
         assertThat(directory.resolve("stopped"))
                 .hasSameBinaryContentAs(directory.resolve("running"));
     }
