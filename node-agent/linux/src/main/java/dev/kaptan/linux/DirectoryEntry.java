@@ -51,7 +51,7 @@ public record DirectoryEntry(NativeFileDescriptor directory, FileName name) {
         return result == -Errno.ENOENT ? null : NativeFileDescriptor.opened(name, result);
     }
 
-    /** Opens a file that nobody else can replace, for reading. */
+    /** Opens a file that no other process can replace, for reading. */
     public NativeFileDescriptor read() throws IOException {
         return NativeFileDescriptor.opened(name, open(0));
     }

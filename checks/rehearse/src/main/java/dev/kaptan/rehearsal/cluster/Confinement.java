@@ -24,9 +24,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Keeps real Pods from the host, whoever creates them. A Pod that needs the host gets a scheduling
- * gate, and every PersistentVolume becomes a directory of the node. Validation checks both again,
- * because a chart's admission policy may change an object after this plugin.
+ * Keeps real Pods from the host, whichever client creates them. A Pod that needs the host gets a
+ * scheduling gate, and every PersistentVolume becomes a directory of the node. Validation checks
+ * both again, because a chart's admission policy may change an object after this plugin.
  */
 record Confinement(Path volumes, boolean hostAccess)
         implements MutatingAdmissionPlugin, ValidatingAdmissionPlugin {

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Waits for the real Pods of one cluster, and looks at what they do. For one thread. */
+/** Waits for the real Pods of one cluster, and observes them. For one thread. */
 final class PodObserver {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -156,7 +156,7 @@ final class PodObserver {
     ClusterState observe(Supplier<ClusterState> states, @Nullable Observation earlier)
             throws InterruptedException {
         var brief = Deadline.in(earlier == null ? LISTEN_TIME : Duration.ZERO);
-        var patient = Deadline.in(settings.timeout());
+        var full = Deadline.in(settings.timeout());
         while (true) {
             var state = states.get();
             var connections =
@@ -167,7 +167,7 @@ final class PodObserver {
                             .filter(each -> !connections.getOrDefault(each, false))
                             .toList();
             var deadline =
-                    earlier != null && closed.stream().anyMatch(earlier::accepts) ? patient : brief;
+                    earlier != null && closed.stream().anyMatch(earlier::accepts) ? full : brief;
             if (closed.isEmpty() || !deadline.pause(POLL_INTERVAL)) {
                 return state.with(observe(state, connections, ClaimFiles.of(state)));
             }

@@ -58,12 +58,12 @@ final class PodTuning implements MutatingAdmissionPlugin {
 
     /** The probe gives up no sooner than before. */
     private static void runEverySecond(ObjectNode probe) {
-        long patience =
+        long timeoutSeconds =
                 probe.path("initialDelaySeconds").asLong(0)
                         + probe.path("periodSeconds").asLong(1)
                                 * probe.path("failureThreshold").asLong(1);
         probe.put("periodSeconds", 1)
-                .put("failureThreshold", (int) Math.min(patience, Integer.MAX_VALUE))
+                .put("failureThreshold", (int) Math.min(timeoutSeconds, Integer.MAX_VALUE))
                 .remove("initialDelaySeconds");
     }
 }

@@ -26,8 +26,8 @@ public record Observation(
     }
 
     /**
-     * Returns a copy with only the files that an earlier look has found too. The others come and go
-     * with the application's Pods.
+     * Returns a copy with only the files that an earlier observation has found too. The others come
+     * and go with the application's Pods.
      */
     public Observation withLastingFiles(Map<String, Map<String, String>> earlier) {
         var lasting = new HashMap<String, Map<String, String>>();

@@ -76,7 +76,7 @@ final class ObservationRule {
 
     /**
      * A file may be moved, or be replaced under its name. If that has happened to each of several,
-     * the application has started anew.
+     * the application has initialized its data again.
      */
     private static List<String> gone(Map<String, String> old, Map<String, String> now) {
         var identities = new HashSet<>(now.values());

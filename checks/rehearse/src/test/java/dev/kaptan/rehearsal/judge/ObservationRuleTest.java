@@ -36,8 +36,8 @@ class ObservationRuleTest {
     @CsvSource({
         "removed,                     a1 b2, a1 b2, a1,    b",
         "moved,                       a1 b2, a1 b2, a1 c2, ''",
-        "one is written anew,         a1 b2, a1 b2, a1 b3, ''",
-        "all are written anew,        a1 b2, a1 b2, a3 b4, a b",
+        "one is rewritten,            a1 b2, a1 b2, a1 b3, ''",
+        "all are rewritten,           a1 b2, a1 b2, a3 b4, a b",
         "comes and goes with the Pod, a1 b2, a1 b3, a1,    ''"
     })
     void aFileIsGoneIfTheOldVersionKeptIt(

@@ -67,13 +67,13 @@ final class RealPodOptions {
         if (!engine.equals(ClusterMetadata.EMBEDDED)) {
             throw new UserException("--engine must be simulated or embedded, not " + engine);
         }
-        if (patience().isZero()) {
+        if (progressTimeout().isZero()) {
             throw new UserException("--timeout must be more than 0");
         }
         return !Enclosure.isEntered();
     }
 
-    private Duration patience() {
+    private Duration progressTimeout() {
         return GoDuration.parseNonNegative(Objects.requireNonNullElse(timeout, "1m"));
     }
 
@@ -95,7 +95,7 @@ final class RealPodOptions {
                 node::blockedClients,
                 allowed.contains(Permission.HOST),
                 Enclosure.isOpen(),
-                patience(),
+                progressTimeout(),
                 Enclosure.onHostNetwork(List.of()));
     }
 }
