@@ -3,11 +3,13 @@ package dev.kaptan.cli.clusterfile;
 import dev.kaptan.helpers.BuiltInComponent;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.PortMapping;
+import dev.kaptan.standalone.engine.DockerVolumes;
 import dev.kaptan.standalone.platform.UserDirectories;
 
 import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -180,18 +182,27 @@ final class K3dFileReader {
             volume.note("has no effect: claims are in the data directory");
             return;
         }
-        if (named && !MountReader.isState(Path.of(target))) {
-            volume.note("is a directory, without the files of Docker's volume " + parts[0]);
-        }
-        var source = named ? namedVolume(parts[0]).toString() : parts[0];
+        var source =
+                named && !MountReader.isState(Path.of(target))
+                        ? namedVolume(parts[0], volume).toString()
+                        : parts[0];
         boolean readOnly = parts.length > 2 && List.of(parts[2].split(",")).contains("ro");
         nodesOf(entry)
                 .forEach(node -> options.mounts().read(source, target, readOnly, node, volume));
     }
 
-    /** Like Docker's volume, it is shared by all that name it, and outlives the cluster. */
-    private static Path namedVolume(String name) {
-        return UserDirectories.data().resolve("kaptan-volumes").resolve(name);
+    /**
+     * Returns the directory of Docker's volume. If there is none, k3d would create it, so a
+     * directory takes its place: it too is shared by all that name it, and outlives the cluster.
+     */
+    private static Path namedVolume(String name, FileField field) {
+        var own = UserDirectories.data().resolve("kaptan-volumes").resolve(name);
+        try {
+            return Objects.requireNonNullElse(DockerVolumes.directoryOf(name), own);
+        } catch (IOException e) {
+            field.refuse("cannot mount the volume %s: %s".formatted(name, e.getMessage()));
+            return own;
+        }
     }
 
     private void readPort(FileField entry) {

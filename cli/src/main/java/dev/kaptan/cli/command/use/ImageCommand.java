@@ -3,7 +3,6 @@ package dev.kaptan.cli.command.use;
 import dev.kaptan.cli.options.ClusterSelectionOptions;
 import dev.kaptan.helpers.text.TextTable;
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.service.CommandErrors;
 import dev.kaptan.standalone.admin.ClusterAccess;
@@ -21,7 +20,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Manages the images of a cluster's container engine, and builds the node image. */
@@ -83,9 +81,7 @@ public final class ImageCommand {
             },
             footer = "  kaptan image build")
     void build() throws IOException {
-        var address =
-                Objects.requireNonNullElse(
-                        DockerEndpointFinder.current().find(), DockerSettings.DEFAULT_HOST);
+        var address = DockerEndpointFinder.current().address();
         try (var engine = new OuterEngine(address)) {
             new NodeImageBuilder(engine, Installation.current(), System.out::println).build();
         }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +64,11 @@ public record DockerEndpointFinder(Map<String, String> environment, Path home, P
                             .formatted(context));
         }
         return host;
+    }
+
+    /** Like {@link #find}, but also names the default socket. */
+    public String address() {
+        return Objects.requireNonNullElse(find(), DockerSettings.DEFAULT_HOST);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.kaptan.standalone.engine;
 
 import dev.kaptan.runtime.ContainerRuntimeException;
-import dev.kaptan.runtime.docker.DockerSettings;
 import dev.kaptan.runtime.docker.OuterEngine;
 import dev.kaptan.runtime.embedded.ImageArchive;
 import dev.kaptan.runtime.embedded.ImageArchiveImporter;
@@ -14,7 +13,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Gives the engine of a cluster an image from an archive, or from the user's Docker engine.
@@ -40,9 +38,7 @@ public record ImageLoader(Path dataDirectory, NodeEngine engine) {
                 return load(content);
             }
         }
-        var address =
-                Objects.requireNonNullElse(
-                        DockerEndpointFinder.current().find(), DockerSettings.DEFAULT_HOST);
+        var address = DockerEndpointFinder.current().address();
         boolean shared = engine instanceof NodeEngine.Docker own && own.host().equals(address);
         try (var docker = new OuterEngine(address)) {
             if (!shared && has(docker, source)) {
