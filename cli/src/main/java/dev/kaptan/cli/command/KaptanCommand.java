@@ -309,6 +309,10 @@ public final class KaptanCommand implements Runnable, CommandRunner {
                         switch (failure) {
                             case ParameterException invalid ->
                                     UsageErrorFormatter.describe(invalid);
+                            case KubernetesClientException request
+                                    when FailureMessage.isUnanswered(request) ->
+                                    "kaptan: the API server did not respond (%s): try again, or see kaptan status"
+                                            .formatted(FailureMessage.of(request));
                             case KubernetesClientException request ->
                                     "kaptan: " + FailureMessage.of(request);
                             default -> "kaptan: " + CommandErrors.describe(failure);

@@ -148,7 +148,10 @@ class KaptanCommandTest {
                         .handleExecutionException(failure, parser, null);
 
         assertThat(code).isOne();
-        assertThat(err.toString().lines()).containsExactly("kaptan: stream reset");
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "kaptan: the API server did not respond (stream reset): try again, or see"
+                            + " kaptan status");
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Extracts the reason for a failed request, for use in Events and conditions.
@@ -40,19 +41,29 @@ public final class FailureMessage {
      * error.
      */
     public static String of(Throwable failure) {
-        var root = failure;
         for (@Nullable Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof KubernetesClientException rejected
                     && rejected.getStatus() != null
                     && rejected.getStatus().getMessage() != null) {
                 return rejected.getStatus().getMessage();
             }
-            root = each;
         }
-        if (failure instanceof KubernetesClientException && root instanceof IOException) {
+        if (failure instanceof KubernetesClientException request && isUnanswered(request)) {
+            var root = rootCause(failure);
             return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
         }
         return FileErrors.message(failure);
+    }
+
+    /** Returns whether a request got no response, because its connection failed or timed out. */
+    public static boolean isUnanswered(KubernetesClientException failure) {
+        var root = rootCause(failure);
+        return root instanceof IOException || root instanceof TimeoutException;
+    }
+
+    private static Throwable rootCause(Throwable failure) {
+        var cause = failure.getCause();
+        return cause == null ? failure : rootCause(cause);
     }
 
     /**
