@@ -5,17 +5,30 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.util.function.LongSupplier;
 
 import javax.management.NotificationEmitter;
 
 /**
  * Collects the heap whenever its old generation has grown by a quarter. The serial collector would
- * let garbage fill it up to the heap's limit, all of which becomes resident (ADR 136).
+ * let garbage fill it up to the heap's limit, all of which becomes resident (ADR 136). A collection
+ * stops every request, so a busy service skips some.
  */
 final class OldGenerationLimiter {
     private static final long MIN_GROWTH_BYTES = 8L << 20;
 
-    private OldGenerationLimiter() {}
+    /** How many times the length of a collection must pass before the next. */
+    private static final int PAUSE_FACTOR = 50;
+
+    private final Runnable collect;
+    private final LongSupplier nanoClock;
+    private long allowedAt;
+
+    OldGenerationLimiter(Runnable collect, LongSupplier nanoClock) {
+        this.collect = collect;
+        this.nanoClock = nanoClock;
+        this.allowedAt = nanoClock.getAsLong();
+    }
 
     /** Applies for the life of the process. Does nothing with another collector. */
     static void install() {
@@ -29,15 +42,24 @@ final class OldGenerationLimiter {
     }
 
     private static void limit(MemoryPoolMXBean old) {
+        var limiter = new OldGenerationLimiter(System::gc, System::nanoTime);
         ((NotificationEmitter) ManagementFactory.getMemoryMXBean())
                 .addNotificationListener(
                         (exceeded, none) -> {
-                            System.gc();
+                            limiter.onGrowth();
                             setThreshold(old);
                         },
                         null,
                         null);
         setThreshold(old);
+    }
+
+    synchronized void onGrowth() {
+        long begin = nanoClock.getAsLong();
+        if (begin - allowedAt >= 0) {
+            collect.run();
+            allowedAt = begin + PAUSE_FACTOR * (nanoClock.getAsLong() - begin);
+        }
     }
 
     private static void setThreshold(MemoryPoolMXBean old) {

@@ -51,6 +51,8 @@ final class RaftPropertiesFactory {
         GrpcConfigKeys.Server.setPort(properties, transport.listen().getPort());
         // Send entries to followers without delay, because CommandQueue already batches writes.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
+        // Entries that arrive while a follower syncs share the next request, and its sync.
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 1);
         // Retry an unreachable follower every 10 ms at first, then every 100 ms. By default, Ratis
         // backs off from 1 ms to 5 s and is slow to notice that a follower is back.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "10ms,50, 100ms,1000");

@@ -97,8 +97,9 @@ final class StoreOperations {
                 DeleteRangeRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("/benchmark"))
                         .setRangeEnd(PREFIX_END);
-        long revision = kv.deleteRange(request.build()).getHeader().getRevision();
-        if (revision > 1) {
+        var response = kv.deleteRange(request.build());
+        if (response.getDeleted() > 0) {
+            long revision = response.getHeader().getRevision();
             kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
         }
     }
