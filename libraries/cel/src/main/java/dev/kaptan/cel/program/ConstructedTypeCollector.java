@@ -2,8 +2,7 @@ package dev.kaptan.cel.program;
 
 import com.google.common.collect.ImmutableSet;
 
-import dev.cel.common.CelValidationException;
-import dev.cel.common.CelValidationResult;
+import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.CelStruct;
 import dev.cel.common.ast.CelExprVisitor;
@@ -31,14 +30,10 @@ final class ConstructedTypeCollector extends CelExprVisitor {
 
     private ConstructedTypeCollector() {}
 
-    /** Returns the types by name, or an empty map if the expression has a syntax error. */
-    static Map<String, CelType> of(CelValidationResult parsed) {
+    /** Returns the types by name. */
+    static Map<String, CelType> of(CelAbstractSyntaxTree parsed) {
         var visitor = new ConstructedTypeCollector();
-        try {
-            visitor.visit(parsed.getAst().getExpr());
-        } catch (CelValidationException invalid) {
-            return Map.of();
-        }
+        visitor.visit(parsed.getExpr());
         var types = new HashMap<String, CelType>();
         types.put(PATCH, patch());
         visitor.fields.forEach((name, set) ->

@@ -1,21 +1,24 @@
 package dev.kaptan.cel.program;
 
+import dev.cel.checker.CelChecker;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelValidationResult;
+import dev.cel.common.CelVarDecl;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypes;
-import dev.cel.compiler.CelCompiler;
 import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.parser.CelMacro;
+import dev.cel.parser.CelParser;
+import dev.cel.parser.CelParserFactory;
 import dev.cel.parser.CelStandardMacro;
-import dev.kaptan.cel.library.FunctionLibrary;
 import dev.kaptan.cel.type.DeclaredType;
 import dev.kaptan.cel.value.CelException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,19 +35,30 @@ public final class ExpressionEnvironment {
 
     private static final Pattern NULL = Pattern.compile("\\bnull\\b");
 
+    private static final CelOptions OPTIONS =
+            CelOptions.current()
+                    .enableHeterogeneousNumericComparisons(true)
+                    .enableOptionalSyntax(true)
+                    .populateMacroCalls(false)
+                    .maxExpressionCodePointSize(MAX_EXPRESSION_LENGTH)
+                    .maxParseRecursionDepth(MAX_RECURSION_DEPTH)
+                    .build();
+
+    private static final CelParser PARSER = parser(List.of());
+
     /** Returns the type from which cost estimation follows a path that starts with a name. */
     private final Function<String, @Nullable DeclaredType> sizeRoots;
 
     private final List<String> names;
-    private final CelCompiler compiler;
+    private final CelParser parser;
+    private final List<CelVarDecl> declarations = new ArrayList<>();
+    private final Map<String, CelType> objects = new HashMap<>();
 
-    /**
-     * The declared object types by name; null unless this environment is for mutation expressions.
-     */
-    private final @Nullable Map<String, CelType> objects;
+    /** Whether this environment is for mutation expressions. */
+    private final boolean patches;
 
     public ExpressionEnvironment(Map<String, DeclaredType> variables) {
-        this(variables, variables::get, false, List.of());
+        this(variables, variables::get, false, PARSER);
     }
 
     /**
@@ -54,13 +68,13 @@ public final class ExpressionEnvironment {
      */
     public static ExpressionEnvironment forRules(
             Map<String, DeclaredType> variables, DeclaredType self) {
-        return new ExpressionEnvironment(variables, name -> self, false, List.of());
+        return new ExpressionEnvironment(variables, name -> self, false, PARSER);
     }
 
     /** Creates an environment that also supports {@code cel.bind()}. */
     public static ExpressionEnvironment withBindings(Map<String, DeclaredType> variables) {
         return new ExpressionEnvironment(
-                variables, variables::get, false, List.of(ExtensionMacros.bind()));
+                variables, variables::get, false, parser(List.of(ExtensionMacros.bind())));
     }
 
     /**
@@ -68,46 +82,30 @@ public final class ExpressionEnvironment {
      * nested types such as {@code Object.spec}, and {@code JSONPatch}.
      */
     public static ExpressionEnvironment forPatches(Map<String, DeclaredType> variables) {
-        return new ExpressionEnvironment(variables, variables::get, true, List.of());
+        return new ExpressionEnvironment(variables, variables::get, true, PARSER);
     }
 
     private ExpressionEnvironment(
             Map<String, DeclaredType> variables,
             Function<String, @Nullable DeclaredType> sizeRoots,
             boolean patches,
-            List<CelMacro> macros) {
+            CelParser parser) {
         this.sizeRoots = sizeRoots;
         this.names = List.copyOf(variables.keySet());
-        var objects = new HashMap<String, CelType>();
-        var builder =
-                CelCompilerFactory.standardCelCompilerBuilder()
-                        .setOptions(options())
-                        .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-                        .addMacros(ExtensionMacros.all())
-                        .addMacros(macros)
-                        .addFunctionDeclarations(FunctionsHolder.FUNCTIONS);
-        if (patches) {
-            builder.addFunctionDeclarations(
-                    SignatureParser.functions(FunctionLibrary.patchDeclarations()));
-        }
-        variables.forEach(
-                (name, type) -> builder.addVar(name, DeclaredTypeProvider.of(type, objects)));
-        this.objects = patches ? Map.copyOf(objects) : null;
-        this.compiler = builder.setTypeProvider(new DeclaredTypeProvider(objects)).build();
+        this.patches = patches;
+        this.parser = parser;
+        variables.forEach((name, type) ->
+                declarations.add(
+                        CelVarDecl.newVarDeclaration(
+                                name, DeclaredTypeProvider.of(type, objects))));
     }
 
-    private static final class FunctionsHolder {
-        static final List<dev.cel.common.CelFunctionDecl> FUNCTIONS =
-                SignatureParser.functions(FunctionLibrary.kubernetes().declarations());
-    }
-
-    private static CelOptions options() {
-        return CelOptions.current()
-                .enableHeterogeneousNumericComparisons(true)
-                .enableOptionalSyntax(true)
-                .populateMacroCalls(false)
-                .maxExpressionCodePointSize(MAX_EXPRESSION_LENGTH)
-                .maxParseRecursionDepth(MAX_RECURSION_DEPTH)
+    private static CelParser parser(List<CelMacro> macros) {
+        return CelParserFactory.standardCelParserBuilder()
+                .setOptions(OPTIONS)
+                .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
+                .addMacros(ExtensionMacros.all())
+                .addMacros(macros)
                 .build();
     }
 
@@ -117,12 +115,9 @@ public final class ExpressionEnvironment {
      * @throws CompileException if it is invalid in this environment
      */
     public CelProgram compile(String expression) throws CompileException {
-        CelValidationResult result = compilerOf(expression).compile(expression);
-        if (result.hasError()) {
-            throw CompileErrorMessages.of(result, expression);
-        }
         try {
-            CelAbstractSyntaxTree tree = result.getAst();
+            var parsed = treeOf(parser.parse(expression), expression);
+            var tree = treeOf(checkerOf(parsed).check(parsed), expression);
             LiteralValidator.check(tree, expression);
             var planner = new ProgramPlanner(tree, names);
             EvalNode root = planner.plan();
@@ -140,14 +135,29 @@ public final class ExpressionEnvironment {
         }
     }
 
-    /** Returns a compiler that knows the object types that the expression constructs. */
-    private CelCompiler compilerOf(String expression) {
-        if (objects == null) {
-            return compiler;
+    private static CelAbstractSyntaxTree treeOf(CelValidationResult result, String expression)
+            throws CompileException, CelValidationException {
+        if (result.hasError()) {
+            throw CompileErrorMessages.of(result, expression);
         }
-        var all = new HashMap<>(objects);
-        all.putAll(ConstructedTypeCollector.of(compiler.parse(expression)));
-        return compiler.toCompilerBuilder().setTypeProvider(new DeclaredTypeProvider(all)).build();
+        return result.getAst();
+    }
+
+    /** Returns a checker that knows the functions and the object types of one expression. */
+    private CelChecker checkerOf(CelAbstractSyntaxTree parsed) {
+        var types = new HashMap<>(objects);
+        if (patches) {
+            types.putAll(ConstructedTypeCollector.of(parsed));
+        }
+        var called = CalledFunctions.of(parsed);
+        return CelCompilerFactory.standardCelCheckerBuilder()
+                .setOptions(OPTIONS)
+                .setStandardEnvironmentEnabled(false)
+                .setStandardDeclarations(called.standard())
+                .addFunctionDeclarations(called.ofKubernetes(patches))
+                .addVarDeclarations(declarations)
+                .setTypeProvider(new DeclaredTypeProvider(types))
+                .build();
     }
 
     /** Formats a type as cel-go does, which calls the null type {@code null_type}. */
