@@ -195,7 +195,8 @@ public final class ProbeManager implements Prober {
                     result -> report(kind, result),
                     result -> onResult(kind, result),
                     threads,
-                    timers);
+                    timers,
+                    clock);
         }
 
         private Duration untilFirstReadinessProbe() {

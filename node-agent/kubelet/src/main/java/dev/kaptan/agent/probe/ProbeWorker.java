@@ -5,6 +5,7 @@ import dev.kaptan.agent.plan.ProbeResults.ProbeResult;
 import dev.kaptan.client.workqueue.DelayScheduler;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
@@ -23,6 +24,7 @@ final class ProbeWorker {
     private final Consumer<ProbeResult> onResult;
     private final Executor threads;
     private final DelayScheduler timers;
+    private final InstantSource clock;
     private ProbeResultStreak resultStreak = ProbeResultStreak.EMPTY;
 
     /** Identifies the current series of ticks. Timers cannot be canceled, so earlier ones lapse. */
@@ -43,7 +45,8 @@ final class ProbeWorker {
             Consumer<ProbeOrHookResult> onProblem,
             Consumer<ProbeResult> onResult,
             Executor threads,
-            DelayScheduler timers) {
+            DelayScheduler timers,
+            InstantSource clock) {
         this.times = times;
         this.enabled = enabled;
         this.probe = probe;
@@ -51,6 +54,7 @@ final class ProbeWorker {
         this.onResult = onResult;
         this.threads = threads;
         this.timers = timers;
+        this.clock = clock;
     }
 
     /** Ticks after the delay and then once in each period, instead of at the earlier times. */
@@ -66,7 +70,7 @@ final class ProbeWorker {
 
     private synchronized void tick(int ofSeries) {
         if (ofSeries == series && !stopped) {
-            tickAfter(times.period());
+            tickAfter(times.periodFrom(clock.instant()));
             overdue = true;
             startIfDue();
         }

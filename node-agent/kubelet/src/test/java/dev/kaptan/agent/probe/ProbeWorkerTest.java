@@ -44,6 +44,7 @@ class ProbeWorkerTest {
                             startSeconds.add(Duration.between(start, clock.instant()).toSeconds());
                             clock.after(each, probe);
                         },
+                        clock,
                         clock);
         worker.tickAfter(Duration.ofSeconds(5));
         return worker;
@@ -61,6 +62,14 @@ class ProbeWorkerTest {
         start(1, 3, Duration.ofSeconds(25), SUCCESS, SUCCESS, SUCCESS);
         clock.advance(Duration.ofMinutes(5));
         assertThat(startSeconds).containsExactly(5L, 30L, 55L);
+    }
+
+    @Test
+    void laterProbesMoveToTheNearestHalfSecond() {
+        start(1, 3, Duration.ZERO, SUCCESS, SUCCESS, SUCCESS).tickAfter(Duration.ofMillis(1800));
+        clock.advance(Duration.ofMinutes(5));
+
+        assertThat(startSeconds).containsExactly(1L, 12L, 22L);
     }
 
     @Test
