@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -81,7 +82,7 @@ final class HostFeatureDetector implements AutoCloseable {
         try {
             oomScore(-1);
             limitOpenFiles(HostConfig.newHostConfig());
-        } catch (ContainerRuntimeException e) {
+        } catch (ContainerRuntimeException | RejectedExecutionException e) {
             LOG.debug("Host feature detection failed, will retry when needed", e);
         }
     }

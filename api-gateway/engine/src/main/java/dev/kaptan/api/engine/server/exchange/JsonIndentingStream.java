@@ -12,6 +12,10 @@ final class JsonIndentingStream extends FilterOutputStream {
 
     private static final int BUFFER_BYTES = 16 * 1024;
 
+    /** A {@code BufferedOutputStream} would take its lock for each byte. */
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+
+    private int buffered;
     private int depth;
     private boolean inString;
     private boolean escaped;
@@ -20,13 +24,13 @@ final class JsonIndentingStream extends FilterOutputStream {
     private boolean opened;
 
     JsonIndentingStream(OutputStream out) {
-        super(new java.io.BufferedOutputStream(out, BUFFER_BYTES));
+        super(out);
     }
 
     @Override
     public void write(int next) throws IOException {
         if (inString) {
-            out.write(next);
+            put(next);
             inString = escaped || next != '"';
             escaped = !escaped && next == '\\';
             return;
@@ -39,7 +43,7 @@ final class JsonIndentingStream extends FilterOutputStream {
             newLine();
         }
         opened = false;
-        out.write(next);
+        put(next);
         switch (next) {
             case '"' -> inString = true;
             case '{', '[' -> {
@@ -47,16 +51,16 @@ final class JsonIndentingStream extends FilterOutputStream {
                 opened = true;
             }
             case ',' -> newLine();
-            case ':' -> out.write(' ');
+            case ':' -> put(' ');
             default -> {}
         }
     }
 
     private void newLine() throws IOException {
-        out.write('\n');
+        put('\n');
         for (int i = 0; i < depth; i++) {
-            out.write(' ');
-            out.write(' ');
+            put(' ');
+            put(' ');
         }
     }
 
@@ -65,5 +69,23 @@ final class JsonIndentingStream extends FilterOutputStream {
         for (int i = offset; i < offset + length; i++) {
             write(bytes[i]);
         }
+    }
+
+    private void put(int next) throws IOException {
+        if (buffered == buffer.length) {
+            drain();
+        }
+        buffer[buffered++] = (byte) next;
+    }
+
+    private void drain() throws IOException {
+        out.write(buffer, 0, buffered);
+        buffered = 0;
+    }
+
+    @Override
+    public void flush() throws IOException {
+        drain();
+        out.flush();
     }
 }
