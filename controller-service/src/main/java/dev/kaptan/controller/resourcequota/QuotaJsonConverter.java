@@ -37,7 +37,7 @@ final class QuotaJsonConverter {
         };
     }
 
-    private ObjectNode convertFully(Object object) {
+    ObjectNode convertFully(Object object) {
         return (ObjectNode) Json.parse(serialization.asJson(object));
     }
 

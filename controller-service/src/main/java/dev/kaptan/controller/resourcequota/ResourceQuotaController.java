@@ -1,5 +1,6 @@
 package dev.kaptan.controller.resourcequota;
 
+import dev.kaptan.api.model.quota.ClaimSurroundings;
 import dev.kaptan.api.model.quota.QuotaEvaluator;
 import dev.kaptan.api.model.quota.QuotaState;
 import dev.kaptan.api.model.quota.ResourceAmounts;
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import java.time.Duration;
@@ -45,6 +47,7 @@ public final class ResourceQuotaController implements ControlLoop {
 
     private final ManagerContext context;
     private final QuotaJsonConverter jsonConverter;
+    private final ClaimSurroundings surroundings;
     private final QuotaUsageCalculator calculator;
     private final Informer<ResourceQuota> quotas;
     private final Controller<ObjectKey> controller;
@@ -54,6 +57,7 @@ public final class ResourceQuotaController implements ControlLoop {
         var context = shared.of("resourcequota-controller");
         this.context = context;
         jsonConverter = new QuotaJsonConverter(context.client().getKubernetesSerialization());
+        surroundings = new InformerClaimSurroundings(context.informers(), jsonConverter);
         controller =
                 context.controller("resource_quota", WORKERS, ResourceQuota.class, this::reconcile);
         quotas = context.informers().of(ResourceQuota.class);
@@ -80,6 +84,15 @@ public final class ResourceQuotaController implements ControlLoop {
                                 || !Objects.equals(before.getStatus(), after.getStatus()));
         measure("resource.k8s.io", "resourceclaims", ResourceClaim.class, (before, after) -> false);
         quotas.handle(new QuotaHandler());
+        context.informers()
+                .of(DeviceClass.class)
+                .handle(InformerEventHandler.onAny(changed -> enqueueAll()));
+    }
+
+    private void enqueueAll() {
+        quotas.store()
+                .list()
+                .forEach(quota -> controller.queue().addAfter(ObjectKey.of(quota), BATCH_DELAY));
     }
 
     private <T extends HasMetadata> void measure(
@@ -88,7 +101,7 @@ public final class ResourceQuotaController implements ControlLoop {
             Class<T> type,
             QuotaUsageEventHandler.UpdateFilter<T> change) {
         var informer = context.informers().of(type);
-        var evaluator = QuotaEvaluator.of(group, plural);
+        var evaluator = QuotaEvaluator.of(group, plural, surroundings);
         informer.handle(new QuotaUsageEventHandler<>(evaluator, change, new ObjectListener()));
         calculator.register(evaluator, informer);
     }

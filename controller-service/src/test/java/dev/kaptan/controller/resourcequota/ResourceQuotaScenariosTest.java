@@ -8,6 +8,7 @@ import dev.kaptan.controller.simulation.SimulatedCluster;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 import org.junit.jupiter.api.AfterEach;
@@ -132,6 +133,54 @@ class ResourceQuotaScenariosTest {
                 .hasMessageContaining("exceeded quota: q, requested: " + gpus + "=2");
         claim("third", 1);
         assertThat(text(read().getStatus().getUsed())).containsEntry(gpus, "3");
+    }
+
+    @Test
+    void aClaimCountsAsTheExtendedResourceOfItsClassUnlessItsPodDoes() {
+        String gpus = "requests.example.com/gpu";
+        cluster.apply(
+                """
+                apiVersion: resource.k8s.io/v1
+                kind: DeviceClass
+                metadata: {name: gpu}
+                spec: {extendedResourceName: example.com/gpu}
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: p}
+                spec: {containers: [{name: c, image: i, resources: {limits: {example.com/gpu: 2}}}]}
+                """);
+        claim("own", 1);
+        quota(gpus + ": 4");
+        awaitUsed(Map.of(gpus, "3"));
+
+        assertThatThrownBy(() -> claim("more", 2))
+                .hasMessageContaining("requested: " + gpus + "=2");
+        claimForPod("a");
+        assertThatThrownBy(() -> claimForPod("b"))
+                .hasMessageContaining("requested: " + gpus + "=2");
+
+        cluster.client
+                .resources(ResourceClaim.class)
+                .inNamespace("default")
+                .withName("own")
+                .delete();
+        awaitUsed(Map.of(gpus, "2"));
+    }
+
+    private void claimForPod(String name) {
+        var pod = cluster.client.pods().inNamespace("default").withName("p").get();
+        cluster.apply(
+                """
+                apiVersion: resource.k8s.io/v1
+                kind: ResourceClaim
+                metadata:
+                  name: %s
+                  annotations: {resource.kubernetes.io/extended-resource-claim: "true"}
+                  ownerReferences: [{apiVersion: v1, kind: Pod, name: p, uid: %s, controller: true}]
+                spec: {devices: {requests: [{name: r, exactly: {deviceClassName: gpu, count: 2}}]}}
+                """
+                        .formatted(name, pod.getMetadata().getUid()));
     }
 
     /** Admission charges nothing to a quota whose usage has not been calculated yet. */

@@ -1,5 +1,7 @@
 package dev.kaptan.scheduler.device;
 
+import dev.kaptan.helpers.resource.DeviceResourceNames;
+
 import io.fabric8.kubernetes.api.model.ContainerExtendedResourceRequest;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,15 +20,14 @@ import java.util.Map;
 public record ExtendedResourceClaim(
         ResourceClaim claim, List<ContainerExtendedResourceRequest> mappings) {
 
-    private static final String ANNOTATION = "resource.kubernetes.io/extended-resource-claim";
-
     public ExtendedResourceClaim {
         mappings = List.copyOf(mappings);
     }
 
     static boolean is(ResourceClaim claim) {
         var annotations = claim.getMetadata().getAnnotations();
-        return annotations != null && "true".equals(annotations.get(ANNOTATION));
+        return annotations != null
+                && "true".equals(annotations.get(DeviceResourceNames.CLAIM_ANNOTATION));
     }
 
     /**
@@ -51,7 +52,7 @@ public record ExtendedResourceClaim(
                         .withNamespace(meta.getNamespace())
                         .withGenerateName(meta.getName() + "-extended-resources-")
                         .withUid("extended-resources-" + meta.getUid())
-                        .addToAnnotations(ANNOTATION, "true")
+                        .addToAnnotations(DeviceResourceNames.CLAIM_ANNOTATION, "true")
                         .withOwnerReferences(owner)
                         .endMetadata()
                         .withNewSpec()

@@ -4,6 +4,7 @@ import dev.kaptan.client.cache.CacheIndex;
 import dev.kaptan.client.cache.SharedInformers;
 import dev.kaptan.client.cache.Store;
 import dev.kaptan.client.meta.OwnerReferences;
+import dev.kaptan.helpers.resource.DeviceResourceNames;
 import dev.kaptan.scheduler.model.CachedPod;
 import dev.kaptan.scheduler.model.NodeDescription;
 
@@ -23,8 +24,6 @@ import java.util.function.BooleanSupplier;
  * them.
  */
 final class ExtendedResourceLookup {
-
-    private static final String IMPLICIT_PREFIX = "deviceclass.resource.kubernetes.io/";
 
     /** As upstream, the newest class provides a resource, and the first by name among equals. */
     private static final Comparator<DeviceClass> PRECEDENCE =
@@ -63,9 +62,10 @@ final class ExtendedResourceLookup {
     }
 
     private @Nullable DeviceClass provider(String resource) {
-        if (resource.startsWith(IMPLICIT_PREFIX)) {
+        if (resource.startsWith(DeviceResourceNames.CLASS_PREFIX)) {
             return enabled.getAsBoolean()
-                    ? classes.get(null, resource.substring(IMPLICIT_PREFIX.length()))
+                    ? classes.get(
+                            null, resource.substring(DeviceResourceNames.CLASS_PREFIX.length()))
                     : null;
         }
         return classes.list().stream()

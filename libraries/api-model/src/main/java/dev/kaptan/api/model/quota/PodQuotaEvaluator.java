@@ -2,6 +2,7 @@ package dev.kaptan.api.model.quota;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.quantity.Quantity;
+import dev.kaptan.helpers.resource.DeviceResourceNames;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,7 +52,8 @@ record PodQuotaEvaluator() implements QuotaEvaluator {
 
     /** Returns whether a resource is an extended resource, such as {@code example.com/gpu}. */
     private static boolean isExtended(String resource) {
-        return resource.contains("/") && !resource.contains("kubernetes.io/");
+        return (resource.contains("/") && !resource.contains("kubernetes.io/"))
+                || resource.startsWith(DeviceResourceNames.CLASS_PREFIX);
     }
 
     /**

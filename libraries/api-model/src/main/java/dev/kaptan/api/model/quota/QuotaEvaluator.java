@@ -16,13 +16,19 @@ public sealed interface QuotaEvaluator
                 ResourceClaimQuotaEvaluator,
                 ObjectCountEvaluator {
 
+    /** Like {@link #of(String, String)}, but also knows the devices of ResourceClaims. */
+    static QuotaEvaluator of(String group, String plural, ClaimSurroundings objects) {
+        return group.equals("resource.k8s.io") && plural.equals("resourceclaims")
+                ? new ResourceClaimQuotaEvaluator(new ExtendedResourceUsage(objects))
+                : of(group, plural);
+    }
+
     /** Returns the evaluator for a resource. The core group is the empty string. */
     static QuotaEvaluator of(String group, String plural) {
         return switch (group.isEmpty() ? plural : plural + "." + group) {
             case "pods" -> new PodQuotaEvaluator();
             case "services" -> new ServiceQuotaEvaluator();
             case "persistentvolumeclaims" -> new PvcQuotaEvaluator();
-            case "resourceclaims.resource.k8s.io" -> new ResourceClaimQuotaEvaluator();
             default -> ObjectCountEvaluator.of(group, plural);
         };
     }

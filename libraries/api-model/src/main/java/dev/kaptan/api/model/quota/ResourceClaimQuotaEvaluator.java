@@ -13,7 +13,7 @@ import java.util.List;
  * Computes the quota usage of ResourceClaims: their count and the maximum number of devices per
  * DeviceClass.
  */
-record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
+record ResourceClaimQuotaEvaluator(ExtendedResourceUsage extended) implements QuotaEvaluator {
 
     private static final String CLAIMS = "count/resourceclaims.resource.k8s.io";
     private static final String DEVICE_CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
@@ -26,19 +26,30 @@ record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
 
     @Override
     public boolean matchesResource(String amount) {
-        return amount.equals(CLAIMS) || amount.endsWith(DEVICE_CLASS_SUFFIX);
+        return amount.equals(CLAIMS)
+                || amount.endsWith(DEVICE_CLASS_SUFFIX)
+                || extended.matchesResource(amount);
     }
 
     @Override
     public ResourceAmounts usage(ObjectNode claim, Instant now) {
-        ResourceAmounts usage = ResourceAmounts.one(CLAIMS);
+        ResourceAmounts byClass = ResourceAmounts.NONE;
         for (ObjectNode request : Json.objectsAt(claim, "spec", "devices", "requests")) {
             List<ObjectNode> alternatives = Json.objectsAt(request, "firstAvailable");
             ResourceAmounts devices = ResourceAmounts.NONE;
             for (ObjectNode alternative : alternatives) {
                 devices = devices.max(devices(alternative));
             }
-            usage = usage.plus(alternatives.isEmpty() ? devices(request.path("exactly")) : devices);
+            byClass =
+                    byClass.plus(
+                            alternatives.isEmpty() ? devices(request.path("exactly")) : devices);
+        }
+        ResourceAmounts usage = ResourceAmounts.one(CLAIMS).plus(extended.of(claim, byClass, now));
+        for (var each : byClass.values().entrySet()) {
+            usage =
+                    usage.plus(
+                            ResourceAmounts.each(
+                                    each.getValue(), each.getKey() + DEVICE_CLASS_SUFFIX));
         }
         return usage;
     }
@@ -49,8 +60,7 @@ record ResourceClaimQuotaEvaluator() implements QuotaEvaluator {
         return name.isEmpty()
                 ? ResourceAmounts.NONE
                 : ResourceAmounts.each(
-                        Quantity.of(all ? MAX_DEVICES : request.path("count").asLong(0)),
-                        name + DEVICE_CLASS_SUFFIX);
+                        Quantity.of(all ? MAX_DEVICES : request.path("count").asLong(0)), name);
     }
 
     /** Returns false, because a claim's spec is immutable. */

@@ -5,6 +5,7 @@ import dev.kaptan.api.engine.registry.ServedResource;
 import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.storage.cache.CachedObject;
 import dev.kaptan.api.model.kind.Kind;
+import dev.kaptan.api.model.quota.ClaimSurroundings;
 import dev.kaptan.api.model.quota.QuotaEvaluator;
 import dev.kaptan.api.model.quota.QuotaState;
 import dev.kaptan.plugin.admission.AdmissionRequest;
@@ -26,11 +27,13 @@ public final class ResourceQuotaAdmission implements ValidatingAdmissionPlugin {
 
     private final ServedResource quotas;
     private final QuotaLedger ledger;
+    private final ClaimSurroundings surroundings;
     private final Clock clock;
 
     public ResourceQuotaAdmission(ServedResources resources, Clock clock) {
         this.quotas = resources.require("", "v1", "resourcequotas");
         this.ledger = new QuotaLedger(quotas, clock);
+        this.surroundings = new CachedClaimSurroundings(resources);
         this.clock = clock;
     }
 
@@ -51,7 +54,7 @@ public final class ResourceQuotaAdmission implements ValidatingAdmissionPlugin {
             return;
         }
         Kind kind = request.served().kind();
-        QuotaEvaluator evaluator = QuotaEvaluator.of(kind.group(), kind.plural());
+        QuotaEvaluator evaluator = QuotaEvaluator.of(kind.group(), kind.plural(), surroundings);
         ObjectNode object = request.requireObject();
         if (request.oldObject() != null && !evaluator.mayChangeUsage(object, request.oldObject())) {
             return;
