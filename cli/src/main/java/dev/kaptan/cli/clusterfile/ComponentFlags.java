@@ -1,9 +1,11 @@
 package dev.kaptan.cli.clusterfile;
 
+import dev.kaptan.api.engine.rest.service.ServiceAllocator.NodePortRange;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.cli.envtest.ApiSelectionFlags;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
+import org.apache.commons.lang3.math.NumberUtils;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
@@ -70,7 +72,7 @@ record ComponentFlags(OptionsBuilder options) {
                     """
                     authorization-mode=(Node,RBAC|RBAC,Node|Webhook) | authentication-token-webhook=true
                     | allow-privileged=true | enable-aggregator-routing=true | enable-bootstrap-token-auth=true
-                    | service-node-port-range=30000-32767 | service-account-(signing-)?key-file=/etc/kubernetes/pki/sa\\.(key|pub)
+                    | service-account-(signing-)?key-file=/etc/kubernetes/pki/sa\\.(key|pub)
                     | (server-tls-bootstrap|rotate-(server-)?certificates)=true | (cpu|topology)-manager-policy=none
                     | secrets-encryption=true | fail-swap-on=false | read-only-port=0
                     """,
@@ -200,6 +202,8 @@ record ComponentFlags(OptionsBuilder options) {
         var property = properties.get(flag);
         if (flag.equals("feature-gates")) {
             switches(value, (gate, on) -> featureGate(gate, on, field));
+        } else if (flag.equals("service-node-port-range")) {
+            nodePortRange(value, field);
         } else if (property != null) {
             set(property, value, field);
         } else if (OF_PROCESSES.matcher(flag).matches()) {
@@ -207,6 +211,23 @@ record ComponentFlags(OptionsBuilder options) {
         } else if (!ALWAYS.matcher(flag + "=" + value).matches()) {
             field.refuse((field.path().contains(flag) ? "" : "(" + flag + ") ") + NO_EQUIVALENT);
         }
+    }
+
+    /** A file narrows the range in order to publish all of it. */
+    private static void nodePortRange(String range, FileField field) {
+        var ends = range.split("-", -1);
+        var own = NodePortRange.DEFAULT;
+        var ports = "node ports are %d to %d".formatted(own.first(), own.last());
+        if (areNodePorts(NumberUtils.toInt(ends[0]), NumberUtils.toInt(ends[ends.length - 1]))) {
+            field.note("has no effect: " + ports + ", and all are on localhost");
+        } else {
+            field.refuse(
+                    "is not supported: " + ports + ", because the nodes share the host's ports");
+        }
+    }
+
+    static boolean areNodePorts(int first, int last) {
+        return NodePortRange.DEFAULT.contains(first) && NodePortRange.DEFAULT.contains(last);
     }
 
     private void set(String property, String value, FileField field) {

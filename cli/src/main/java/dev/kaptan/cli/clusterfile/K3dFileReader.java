@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -41,8 +42,6 @@ final class K3dFileReader {
 
     private static final String OF_DOCKER = "has no effect: Kaptan's nodes are not containers";
     private static final int MAX_RANGE = 100;
-    private static final int FIRST_NODE_PORT = 30_000;
-    private static final int LAST_NODE_PORT = 32_767;
 
     private final OptionsBuilder options;
     private final ComponentFlags flags;
@@ -70,7 +69,7 @@ final class K3dFileReader {
                         + " volumes ports labels env files registries hostAliases options");
         var named =
                 file.get("metadata").isSet() ? file.get("metadata").get("name") : file.get("name");
-        var prefix = "k3d-" + options.name(named, "k3s-default").replaceFirst("^k3d-", "");
+        var prefix = "k3d-" + options.foreignName(named, "k3s-default").replaceFirst("^k3d-", "");
         servers =
                 names(prefix + "-server-", file.get("servers").count(1, OptionsBuilder.MAX_NODES));
         agents = names(prefix + "-agent-", file.get("agents").count(0, OptionsBuilder.MAX_NODES));
@@ -128,7 +127,9 @@ final class K3dFileReader {
     }
 
     private static List<String> names(String prefix, int count) {
-        return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> prefix.toLowerCase(Locale.ROOT) + i)
+                .toList();
     }
 
     /**
@@ -216,7 +217,7 @@ final class K3dFileReader {
         int first = Integer.parseInt(parts.group(3));
         int last = NumberUtils.toInt(parts.group(4), first);
         int shift = NumberUtils.toInt(parts.group(2), first) - first;
-        if (shift == 0 && last > first && first >= FIRST_NODE_PORT && last <= LAST_NODE_PORT) {
+        if (shift == 0 && last > first && ComponentFlags.areNodePorts(first, last)) {
             port.note("is not needed: all node ports are on localhost");
         } else if (last - first >= MAX_RANGE) {
             port.refuse("is not supported: a range can have at most %d ports".formatted(MAX_RANGE));

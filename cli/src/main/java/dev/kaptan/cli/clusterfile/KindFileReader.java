@@ -43,7 +43,7 @@ record KindFileReader(OptionsBuilder options) {
                 "apiVersion kind name nodes networking featureGates runtimeConfig"
                         + " containerdConfigPatches containerdConfigPatchesJSON6902"
                         + PATCHES);
-        var name = options.name(file.get("name"), "kind");
+        var name = options.foreignName(file.get("name"), "kind");
         options.add(ClusterSetting.CONTEXT, "kind-" + name, file.get("name"));
         var nodes = nameNodes(name, file.get("nodes"));
         nodes.values().forEach(node -> options.releaseOf(node.get("image")));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -69,6 +70,18 @@ final class OptionsBuilder {
             name = field.text();
         }
         return Objects.requireNonNullElse(name, fallback);
+    }
+
+    /** Like {@link #name}, for kind and k3d, whose names may have capitals and dots. */
+    String foreignName(FileField field, String fallback) {
+        boolean fromFile = name == null;
+        var original = name(field, fallback);
+        var valid = original.toLowerCase(Locale.ROOT).replace('.', '-');
+        if (fromFile && !valid.equals(original)) {
+            name = valid;
+            field.note("is %s for --name".formatted(valid));
+        }
+        return original;
     }
 
     Map<ClusterSetting, String> settings() {

@@ -1,6 +1,7 @@
 package dev.kaptan.cli.options;
 
 import dev.kaptan.standalone.admin.StartRequest;
+import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.UserKubeconfig;
 import dev.kaptan.standalone.platform.NodeContainerEnvironment;
@@ -36,7 +37,7 @@ public final class StartOptions {
      * After a start in the background: adds the context, loads the images and waits for the
      * registry.
      */
-    public int complete(StartRequest request, int code) throws IOException {
+    public int complete(StartRequest request, int code) throws IOException, InterruptedException {
         var cluster = request.cluster();
         if (code != 0
                 || foreground
@@ -57,7 +58,9 @@ public final class StartOptions {
             }
         }
         if (config.isSet(ClusterSetting.LOCAL_REGISTRY) && !cluster.isSimulated()) {
-            LocalRegistry.awaitReady(cluster.layout().kubeconfig());
+            try (var client = ApiClientFactory.client(cluster.layout().kubeconfig())) {
+                LocalRegistry.awaitReady(client);
+            }
             System.out.println(
                     "The local registry is at localhost:"
                             + config.get(ClusterSetting.LOCAL_REGISTRY));

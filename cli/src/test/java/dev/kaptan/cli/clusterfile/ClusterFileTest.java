@@ -218,6 +218,29 @@ class ClusterFileTest {
     }
 
     @Test
+    void aNameWithCapitalsOrDotsKeepsItsContext() throws IOException {
+        var text = K3D + "metadata: {name: Home.lab}";
+
+        assertThat(read(text, Map.of()).name()).isEqualTo("home-lab");
+        assertThat(flagsOf(text))
+                .contains("context k3d-Home.lab", "node-names k3d-home.lab-server-0");
+    }
+
+    @Test
+    void onlyARangeOfNodePortsWithinKaptansIsAccepted() throws IOException {
+        var text = K3D + "options: {k3s: {extraArgs: [{arg: --service-node-port-range=%s}]}}";
+
+        assertThat(read(text.formatted("30000-30100"), Map.of()).notes())
+                .singleElement()
+                .asString()
+                .contains("on localhost");
+        assertThat(problemsOf(text.formatted("80-32767")))
+                .singleElement()
+                .asString()
+                .contains("30000 to 32767");
+    }
+
+    @Test
     void aNamedVolumeIsOneDirectoryForAllNodes() throws IOException {
         var mount = "node-mount " + UserDirectories.data() + "/kaptan-volumes/work:/work:ro@k3d-a-";
 

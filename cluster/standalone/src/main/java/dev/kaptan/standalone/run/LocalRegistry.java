@@ -5,23 +5,27 @@ import dev.kaptan.client.manifest.ManifestObject;
 import dev.kaptan.client.manifest.ManifestParser;
 import dev.kaptan.client.meta.FailureMessage;
 import dev.kaptan.helpers.UserException;
+import dev.kaptan.helpers.time.Deadline;
 import dev.kaptan.standalone.config.ClusterOptions;
-import dev.kaptan.standalone.datadir.ApiClientFactory;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 import dev.kaptan.standalone.datadir.DataDirectoryLayout;
 import dev.kaptan.standalone.engine.NodeEngine;
 import dev.kaptan.standalone.ports.PortPublisher;
 import dev.kaptan.standalone.run.status.StartupReport;
 
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
+import org.jspecify.annotations.Nullable;
+
 import tools.jackson.databind.node.StringNode;
 
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +37,9 @@ public record LocalRegistry(ClusterOptions options) {
     private static final String NAME = "local-registry";
     private static final String IMAGE = "registry:2";
 
-    private static final long REGISTRY_TIMEOUT_SECONDS = 180;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Set<String> PULL_FAILURES = Set.of("ErrImagePull", "ImagePullBackOff");
 
     private static final String OWNER_LABEL = "kaptan.dev/local-registry";
     private static final String MANIFESTS =
@@ -125,19 +131,44 @@ public record LocalRegistry(ClusterOptions options) {
                         StringNode.valueOf(storage.toString())));
     }
 
-    /** Waits until the registry of a running cluster accepts images. */
-    public static void awaitReady(Path kubeconfig) {
-        try (var client = ApiClientFactory.client(kubeconfig)) {
-            client.apps()
-                    .deployments()
-                    .inNamespace(NAMESPACE)
-                    .withName(NAME)
-                    .waitUntilReady(REGISTRY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (KubernetesClientException e) {
-            throw new UserException(
-                    "the local registry is not ready: it needs the image %s; see kubectl -n %s describe pods"
-                            .formatted(IMAGE, NAMESPACE),
-                    e);
+    /**
+     * Waits until the registry of a running cluster accepts images.
+     *
+     * @throws UserException as soon as a second Pod cannot pull its image. The first may have tried
+     *     before the image was loaded
+     */
+    public static void awaitReady(KubernetesClient client) throws InterruptedException {
+        var pods = client.pods().inNamespace(NAMESPACE).withLabel(OWNER_LABEL);
+        var deadline = Deadline.in(TIMEOUT);
+        boolean retried = false;
+        while (!client.apps().deployments().inNamespace(NAMESPACE).withName(NAME).isReady()) {
+            for (var pod : pods.list().getItems()) {
+                var failure = pullFailure(pod);
+                if (failure == null) {
+                    continue;
+                }
+                if (retried) {
+                    throw new UserException(
+                            "the local registry needs the image %s, which kaptan image load can add: %s"
+                                    .formatted(IMAGE, failure));
+                }
+                client.resource(pod).withGracePeriod(0).delete();
+                retried = true;
+            }
+            if (!deadline.pause(POLL_INTERVAL)) {
+                throw new UserException(
+                        "the local registry is not ready: see kubectl -n %s describe pods"
+                                .formatted(NAMESPACE));
+            }
         }
+    }
+
+    private static @Nullable String pullFailure(Pod pod) {
+        return pod.getStatus().getContainerStatuses().stream()
+                .map(container -> container.getState().getWaiting())
+                .filter(waiting -> waiting != null && PULL_FAILURES.contains(waiting.getReason()))
+                .map(ContainerStateWaiting::getMessage)
+                .findFirst()
+                .orElse(null);
     }
 }

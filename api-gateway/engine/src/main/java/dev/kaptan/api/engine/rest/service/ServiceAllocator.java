@@ -48,7 +48,7 @@ public final class ServiceAllocator implements IpAndPortAllocator {
         /** Upstream's default. */
         public static final NodePortRange DEFAULT = new NodePortRange(30000, 32767);
 
-        boolean contains(int port) {
+        public boolean contains(int port) {
             return first <= port && port <= last;
         }
     }
