@@ -33,6 +33,7 @@ public final class ManifestReconciler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ManifestReconciler.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration QUICK_POLL_INTERVAL = Duration.ofMillis(100);
     private static final Backoff RETRIES =
             Backoff.exponential(Duration.ofSeconds(5), Duration.ofMinutes(5));
 
@@ -48,6 +49,7 @@ public final class ManifestReconciler implements AutoCloseable {
     /** The file versions from the last poll, used to wait until files stop changing. */
     private Map<String, FileVersion> seen = Map.of();
 
+    private boolean unconfirmed;
     private Map<String, FileVersion> applied = Map.of();
     private Set<String> failedFiles = Set.of();
     private List<AppliedObjectRef> kept = new ArrayList<>();
@@ -88,26 +90,43 @@ public final class ManifestReconciler implements AutoCloseable {
             before.interrupt();
             before.join();
         }
+        applyAll();
+        var follower = Thread.ofVirtual().name("manifests").unstarted(this::poll);
+        thread = follower;
+        follower.start();
+    }
+
+    /** Applies all files with a new client. */
+    void applyAll() {
         if (client != null) {
             client.close();
         }
         client = clients.get();
         applied = Map.of();
         sync(true);
-        var follower = Thread.ofVirtual().name("manifests").unstarted(this::poll);
-        thread = follower;
-        follower.start();
     }
 
     private void poll() {
         try {
             while (Thread.currentThread().equals(thread)) {
-                Thread.sleep(POLL_INTERVAL);
+                Thread.sleep(untilNextPoll());
                 sync(false);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A change is confirmed sooner unless a file is gone or shorter, as while it is rewritten. */
+    Duration untilNextPoll() {
+        boolean hasGrown =
+                unconfirmed
+                        && applied.entrySet().stream()
+                                .allMatch(old -> {
+                                    var now = seen.get(old.getKey());
+                                    return now != null && now.size() >= old.getValue().size();
+                                });
+        return hasGrown ? QUICK_POLL_INTERVAL : POLL_INTERVAL;
     }
 
     /**
@@ -121,10 +140,12 @@ public final class ManifestReconciler implements AutoCloseable {
         if (api == null) {
             return;
         }
+        unconfirmed = false;
         try {
             Map<String, FileVersion> files = manifestDirectory.files();
             boolean settled = first || files.equals(seen);
             seen = files;
+            unconfirmed = !settled;
             boolean again = !clock.instant().isBefore(nextRetry);
             if (settled && files.isEmpty()) {
                 keepObjects("has no manifests");
