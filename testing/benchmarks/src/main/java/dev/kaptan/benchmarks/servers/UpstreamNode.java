@@ -37,7 +37,7 @@ record UpstreamNode(UpstreamControlPlane plane, String cgroup, Path plugins)
     private static final String NETWORK =
             """
             {"cniVersion":"1.0.0","name":"upstream","plugins":[
-             {"type":"bridge","bridge":"upstream","isGateway":true,
+             {"type":"bridge","bridge":"upstream","isDefaultGateway":true,
               "ipam":{"type":"host-local","subnet":"198.51.100.0/24"}},
              {"type":"portmap","capabilities":{"portMappings":true}}]}
             """;
