@@ -70,6 +70,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 
 import java.util.ArrayList;
@@ -139,7 +140,8 @@ final class AllControllersFactory implements ControlLoopFactory {
                                     Pod.class,
                                     Service.class,
                                     PersistentVolumeClaim.class,
-                                    ResourceClaim.class)),
+                                    ResourceClaim.class,
+                                    DeviceClass.class)),
                     new LazyEntry(
                             "horizontal-pod-autoscaler-controller",
                             HorizontalPodAutoscalerController::new,

@@ -151,7 +151,7 @@ class KaptanCommandTest {
         assertThat(err.toString().lines())
                 .containsExactly(
                         "kaptan: the API server did not respond (stream reset): try again, or see"
-                            + " kaptan status");
+                                + " kaptan status");
     }
 
     @Test

@@ -38,7 +38,7 @@ public final class DockerVolumes {
                     || !Files.isDirectory(directory)) {
                 throw new IOException(
                         "Docker keeps its files where only containers reach them. Copy them to a"
-                            + " directory, and mount that");
+                                + " directory, and mount that");
             }
             return directory;
         } catch (ContainerRuntimeException e) {
