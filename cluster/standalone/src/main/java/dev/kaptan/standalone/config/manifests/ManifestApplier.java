@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -78,6 +79,7 @@ final class ManifestApplier {
      * @param node as in {@link ManifestInventory}
      * @param files all manifest files
      * @param changed the files to apply
+     * @param mayPrune is asked once, before the first deletion
      * @throws KubernetesClientException if the API server does not respond
      */
     static Result of(
@@ -85,7 +87,8 @@ final class ManifestApplier {
             ManifestDirectory manifestDirectory,
             @Nullable String node,
             Collection<String> files,
-            Collection<String> changed) {
+            Collection<String> changed,
+            BooleanSupplier mayPrune) {
         var manifestApplier = new ManifestApplier(client, manifestDirectory);
         var excess = manifestDirectory.beyondBudget(files);
         files.forEach(file -> {
@@ -98,7 +101,7 @@ final class ManifestApplier {
                 manifestApplier.unreadable.add(file);
             }
         });
-        manifestApplier.run(new ManifestInventory(client, node), changed);
+        manifestApplier.run(new ManifestInventory(client, node), changed, mayPrune);
         return new Result(
                 manifestApplier.desired.size(), manifestApplier.problems, manifestApplier.kept);
     }
@@ -171,7 +174,8 @@ final class ManifestApplier {
      * Applies and prunes objects. Records them in the inventory first, so that they can still be
      * pruned after a crash.
      */
-    private void run(ManifestInventory inventory, Collection<String> changed) {
+    private void run(
+            ManifestInventory inventory, Collection<String> changed, BooleanSupplier mayPrune) {
         var lists = inventory.read();
         fitInto(lists);
         var before = lists.own();
@@ -187,10 +191,13 @@ final class ManifestApplier {
         applyAll(pending);
         var after = new LinkedHashSet<>(desired.keySet());
         var pruner = new ManifestPruner(client);
+        boolean postponed = !obsolete.isEmpty() && !mayPrune.getAsBoolean();
         obsolete.stream()
                 .filter(each ->
-                        !Boolean.TRUE.equals(
-                                isolation.call(each.file(), () -> prune(pruner, each, wanted))))
+                        postponed
+                                || !Boolean.TRUE.equals(
+                                        isolation.call(
+                                                each.file(), () -> prune(pruner, each, wanted))))
                 .forEach(after::add);
         before.stream().filter(each -> unreadable.contains(each.file())).forEach(after::add);
         if (!after.equals(all)) {

@@ -117,7 +117,10 @@ public final class ManifestReconciler implements AutoCloseable {
         }
     }
 
-    /** A change is confirmed sooner unless a file is gone or shorter, as while it is rewritten. */
+    /**
+     * A change is applied sooner unless a file is gone or shorter, as while it is rewritten.
+     * Pruning always waits for the whole interval.
+     */
     Duration untilNextPoll() {
         boolean hasGrown =
                 unconfirmed
@@ -140,6 +143,7 @@ public final class ManifestReconciler implements AutoCloseable {
         if (api == null) {
             return;
         }
+        var waited = untilNextPoll();
         unconfirmed = false;
         try {
             Map<String, FileVersion> files = manifestDirectory.files();
@@ -151,7 +155,7 @@ public final class ManifestReconciler implements AutoCloseable {
                 keepObjects("has no manifests");
             } else if (settled
                     && (first || again || !files.equals(applied) || isKeptObjectGone(api))) {
-                applyChanged(api, files);
+                applyChanged(api, files, POLL_INTERVAL.minus(waited));
             }
         } catch (IOException e) {
             keepObjects("cannot be read (%s)".formatted(e));
@@ -184,7 +188,25 @@ public final class ManifestReconciler implements AutoCloseable {
                                 .formatted(manifestDirectory.describe(), reason)));
     }
 
-    private void applyChanged(KubernetesClient api, Map<String, FileVersion> files) {
+    /** Returns whether the files are still the same after a while, and else forgets the pass. */
+    private boolean remain(Map<String, FileVersion> files, Duration wait) {
+        try {
+            Thread.sleep(wait);
+            if (manifestDirectory.files().equals(files)) {
+                return true;
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            LOG.debug("Failed to list the manifests again: {}", e.getMessage());
+        }
+        applied = Map.of();
+        return false;
+    }
+
+    /** Prunes only if the files stay as they are for {@code beforePruning}. */
+    private void applyChanged(
+            KubernetesClient api, Map<String, FileVersion> files, Duration beforePruning) {
         var changed = new HashSet<>(failedFiles);
         files.forEach((name, fileVersion) -> {
             if (!fileVersion.equals(applied.get(name))) {
@@ -196,7 +218,14 @@ public final class ManifestReconciler implements AutoCloseable {
         }
         applied = files;
         failedFiles = Set.copyOf(changed); // they count as failed if the pass throws
-        var result = ManifestApplier.of(api, manifestDirectory, node, files.keySet(), changed);
+        var result =
+                ManifestApplier.of(
+                        api,
+                        manifestDirectory,
+                        node,
+                        files.keySet(),
+                        changed,
+                        () -> remain(files, beforePruning));
         failedFiles = Set.copyOf(result.problems().keySet());
         kept = new ArrayList<>(result.kept().keySet());
         if (failedFiles.isEmpty()) {

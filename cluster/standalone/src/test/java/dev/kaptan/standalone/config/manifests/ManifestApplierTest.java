@@ -37,12 +37,13 @@ class ManifestApplierTest {
             var client = server.client;
             var directory = new ManifestDirectory(List.of(folder));
             Files.writeString(folder.resolve("a.yaml"), CONFIG_MAP.formatted("kept"));
-            ManifestApplier.of(client, directory, null, List.of("a.yaml"), List.of("a.yaml"));
+            ManifestApplier.of(
+                    client, directory, null, List.of("a.yaml"), List.of("a.yaml"), () -> true);
             Files.writeString(folder.resolve("a.yaml"), "&self {kind: List, items: [*self]}");
             Files.writeString(folder.resolve("b.yaml"), CONFIG_MAP.formatted("added"));
             var files = List.of("a.yaml", "b.yaml");
 
-            var result = ManifestApplier.of(client, directory, null, files, files);
+            var result = ManifestApplier.of(client, directory, null, files, files, () -> true);
 
             assertThat(result.problems()).containsOnlyKeys("a.yaml");
             assertThat(result.problems().get("a.yaml"))
@@ -68,7 +69,8 @@ class ManifestApplierTest {
                 new ManifestDirectory(List.of(folder)),
                 null,
                 List.of("a.yaml"),
-                List.of("a.yaml"));
+                List.of("a.yaml"),
+                () -> true);
     }
 
     private static void createOwned(KubernetesClient client, String yaml, HasMetadata owner) {
@@ -232,7 +234,8 @@ class ManifestApplierTest {
                             new ManifestDirectory(List.of(folder), 8 << 20),
                             null,
                             files,
-                            files);
+                            files,
+                            () -> true);
 
             assertThat(result.problems()).containsOnlyKeys("a.yaml");
             assertThat(result.problems().get("a.yaml"))
@@ -257,16 +260,16 @@ class ManifestApplierTest {
             var second = List.of("second", "both");
             var maps = server.client.configMaps().inNamespace("default");
 
-            ManifestApplier.of(server.client, directory, null, first, first);
-            ManifestApplier.of(server.client, directory, "b", second, second);
-            ManifestApplier.of(server.client, directory, "b", List.of(), List.of());
+            ManifestApplier.of(server.client, directory, null, first, first, () -> true);
+            ManifestApplier.of(server.client, directory, "b", second, second, () -> true);
+            ManifestApplier.of(server.client, directory, "b", List.of(), List.of(), () -> true);
 
             assertThat(maps.list().getItems())
                     .extracting(each -> each.getMetadata().getName())
                     .contains("first", "both")
                     .doesNotContain("second");
 
-            ManifestApplier.of(server.client, directory, null, List.of(), List.of());
+            ManifestApplier.of(server.client, directory, null, List.of(), List.of(), () -> true);
 
             assertThat(maps.withName("both").get()).isNull();
         }

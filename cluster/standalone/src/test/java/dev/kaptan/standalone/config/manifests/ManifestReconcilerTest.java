@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 class ManifestReconcilerTest {
 
@@ -22,13 +24,7 @@ class ManifestReconcilerTest {
     void onlyAChangeThatTakesNothingAwayIsConfirmedSooner(@TempDir Path folder) throws Exception {
         var first = Files.writeString(folder.resolve("a.yaml"), CONFIG_MAP.formatted("a"));
         try (var server = new TestApiServer();
-                var reconciler =
-                        new ManifestReconciler(
-                                () -> server.connect("manifests"),
-                                List.of(folder),
-                                null,
-                                _ -> {},
-                                InstantSource.system())) {
+                var reconciler = reconciler(server, folder)) {
             reconciler.applyAll();
 
             Files.writeString(folder.resolve("b.yaml"), CONFIG_MAP.formatted("b"));
@@ -42,6 +38,43 @@ class ManifestReconcilerTest {
             Files.delete(first);
             assertThat(poll(reconciler)).isEqualTo(Duration.ofSeconds(1));
         }
+    }
+
+    @Test
+    void anObjectThatMovesBetweenTwoGrowingFilesIsNotDeleted(@TempDir Path folder)
+            throws Exception {
+        var from = Files.writeString(folder.resolve("a.yaml"), CONFIG_MAP.formatted("moved"));
+        try (var server = new TestApiServer();
+                var reconciler = reconciler(server, folder)) {
+            reconciler.applyAll();
+            var maps = server.client.configMaps().inNamespace("default");
+            var uid = maps.withName("moved").require().getMetadata().getUid();
+
+            Files.writeString(from, CONFIG_MAP.formatted("successor"));
+            assertThat(poll(reconciler)).isEqualTo(Duration.ofMillis(100));
+            var pass = Thread.ofVirtual().start(() -> reconciler.sync(false));
+            maps.withName("successor").waitUntilCondition(Objects::nonNull, 1, TimeUnit.MINUTES);
+            Files.writeString(folder.resolve("b.yaml"), CONFIG_MAP.formatted("moved"));
+            pass.join();
+            poll(reconciler);
+            poll(reconciler);
+
+            assertThat(maps.withName("moved").require().getMetadata().getUid()).isEqualTo(uid);
+
+            Files.writeString(from, CONFIG_MAP.formatted("last-successor"));
+            poll(reconciler);
+            poll(reconciler);
+            assertThat(maps.withName("successor").get()).isNull();
+        }
+    }
+
+    private static ManifestReconciler reconciler(TestApiServer server, Path folder) {
+        return new ManifestReconciler(
+                () -> server.connect("manifests"),
+                List.of(folder),
+                null,
+                _ -> {},
+                InstantSource.system());
     }
 
     private static Duration poll(ManifestReconciler reconciler) {
