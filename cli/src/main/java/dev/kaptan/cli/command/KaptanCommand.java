@@ -313,6 +313,10 @@ public final class KaptanCommand implements Runnable, CommandRunner {
                                     when FailureMessage.isUnanswered(request) ->
                                     "kaptan: the API server did not respond (%s): try again, or see kaptan status"
                                             .formatted(FailureMessage.of(request));
+                            case KubernetesClientException request
+                                    when FailureMessage.isUntrusted(request) ->
+                                    "kaptan: no TLS connection to the API server (%s): see kaptan status"
+                                            .formatted(FailureMessage.of(request));
                             case KubernetesClientException request ->
                                     "kaptan: " + FailureMessage.of(request);
                             default -> "kaptan: " + CommandErrors.describe(failure);

@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import javax.net.ssl.SSLHandshakeException;
+
 class KaptanCommandTest {
 
     private static final Path REFERENCE = Path.of("../docs/reference/cli.md");
@@ -152,6 +154,22 @@ class KaptanCommandTest {
                 .containsExactly(
                         "kaptan: the API server did not respond (stream reset): try again, or see"
                                 + " kaptan status");
+    }
+
+    @Test
+    void aRejectedCertificateIsNotReportedAsAMissingResponse() throws Exception {
+        var failure =
+                new KubernetesClientException(
+                        "Failed",
+                        new SSLHandshakeException("Received fatal alert: bad_certificate"));
+        var parser = KaptanCommand.parser().setErr(new PrintWriter(err, true));
+
+        parser.getExecutionExceptionHandler().handleExecutionException(failure, parser, null);
+
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "kaptan: no TLS connection to the API server (Received fatal alert:"
+                            + " bad_certificate): see kaptan status");
     }
 
     @Test

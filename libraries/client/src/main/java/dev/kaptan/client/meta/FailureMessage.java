@@ -1,6 +1,7 @@
 package dev.kaptan.client.meta;
 
 import dev.kaptan.service.FileErrors;
+import dev.kaptan.service.RootCause;
 
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,7 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * Extracts the reason for a failed request, for use in Events and conditions.
@@ -48,22 +54,28 @@ public final class FailureMessage {
                 return rejected.getStatus().getMessage();
             }
         }
-        if (failure instanceof KubernetesClientException request && isUnanswered(request)) {
-            var root = rootCause(failure);
-            return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
+        if (failure instanceof KubernetesClientException request
+                && (isUnanswered(request) || isUntrusted(request))) {
+            return RootCause.message(failure);
         }
         return FileErrors.message(failure);
     }
 
     /** Returns whether a request got no response, because its connection failed or timed out. */
     public static boolean isUnanswered(KubernetesClientException failure) {
-        var root = rootCause(failure);
-        return root instanceof IOException || root instanceof TimeoutException;
+        var root = RootCause.of(failure);
+        return (root instanceof IOException || root instanceof TimeoutException)
+                && !isUntrusted(failure);
     }
 
-    private static Throwable rootCause(Throwable failure) {
-        var cause = failure.getCause();
-        return cause == null ? failure : rootCause(cause);
+    /**
+     * Returns whether one side has rejected the other in the TLS handshake, which no retry mends.
+     */
+    public static boolean isUntrusted(KubernetesClientException failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(each ->
+                        each instanceof SSLHandshakeException
+                                || each instanceof GeneralSecurityException);
     }
 
     /**
