@@ -69,7 +69,8 @@ final class ObjectCountInformers {
                 .filter(each -> each.namespaced() && each.verbs().contains("watch"))
                 .filter(each -> !each.plural().equals("events"))
                 .filter(each ->
-                        QuotaEvaluator.of(each.group(), each.plural()).matchesResource(amount))
+                        QuotaEvaluator.counting(each.group(), each.plural())
+                                .matchesResource(amount))
                 .findFirst()
                 .orElse(null);
     }
@@ -82,7 +83,7 @@ final class ObjectCountInformers {
         var metadata = WatchedResource.metadata(resource.apiVersion(), resource.plural());
         var informer = informers.of(metadata);
         if (watched.put(metadata, informer) != informer) {
-            var evaluator = QuotaEvaluator.of(resource.group(), resource.plural());
+            var evaluator = QuotaEvaluator.counting(resource.group(), resource.plural());
             informer.handle(
                     new QuotaUsageEventHandler<>(evaluator, (before, after) -> false, listener));
         }

@@ -16,21 +16,21 @@ public sealed interface QuotaEvaluator
                 ResourceClaimQuotaEvaluator,
                 ObjectCountEvaluator {
 
-    /** Like {@link #of(String, String)}, but also knows the devices of ResourceClaims. */
-    static QuotaEvaluator of(String group, String plural, ClaimSurroundings objects) {
-        return group.equals("resource.k8s.io") && plural.equals("resourceclaims")
-                ? new ResourceClaimQuotaEvaluator(new ExtendedResourceUsage(objects))
-                : of(group, plural);
-    }
-
     /** Returns the evaluator for a resource. The core group is the empty string. */
-    static QuotaEvaluator of(String group, String plural) {
+    static QuotaEvaluator of(String group, String plural, ClaimSurroundings objects) {
         return switch (group.isEmpty() ? plural : plural + "." + group) {
             case "pods" -> new PodQuotaEvaluator();
             case "services" -> new ServiceQuotaEvaluator();
             case "persistentvolumeclaims" -> new PvcQuotaEvaluator();
-            default -> ObjectCountEvaluator.of(group, plural);
+            case "resourceclaims.resource.k8s.io" ->
+                    new ResourceClaimQuotaEvaluator(new ExtendedResourceUsage(objects));
+            default -> counting(group, plural);
         };
+    }
+
+    /** Returns an evaluator that only counts objects, for which their metadata is enough. */
+    static QuotaEvaluator counting(String group, String plural) {
+        return ObjectCountEvaluator.of(group, plural);
     }
 
     /** Returns whether this evaluator measures the given quota resource name. */

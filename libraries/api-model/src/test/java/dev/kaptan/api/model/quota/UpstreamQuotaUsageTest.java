@@ -40,7 +40,9 @@ class UpstreamQuotaUsageTest {
                 "quota-usage.json",
                 row -> {
                     String plural = Json.text(row, "kind").toLowerCase(Locale.ROOT) + "s";
-                    assertThat(QuotaEvaluator.of("", plural).usage(timed(row.path("object")), NOW))
+                    assertThat(
+                                    QuotaEvaluator.of("", plural, null)
+                                            .usage(timed(row.path("object")), NOW))
                             .hasToString(ResourceAmounts.of(row.path("usage")).toString());
                 });
     }
@@ -55,7 +57,7 @@ class UpstreamQuotaUsageTest {
                     ObjectNode pod = (ObjectNode) row.path("pod");
                     assertThat(
                                     QuotaState.fromSpec(quota)
-                                            .matches(QuotaEvaluator.of("", "pods"), pod))
+                                            .matches(QuotaEvaluator.of("", "pods", null), pod))
                             .isEqualTo(row.path("matches").asBoolean());
                 });
     }
