@@ -25,7 +25,7 @@ class ProbeWorkerTest {
 
     private final FakeClock clock = new FakeClock();
     private final Instant start = clock.instant();
-    private final List<Long> startSeconds = new ArrayList<>();
+    private final List<Double> startSeconds = new ArrayList<>();
     private final List<ProbeResult> results = new ArrayList<>();
     private final List<Outcome> problems = new ArrayList<>();
 
@@ -41,7 +41,8 @@ class ProbeWorkerTest {
                         problem -> problems.add(problem.outcome()),
                         results::add,
                         probe -> {
-                            startSeconds.add(Duration.between(start, clock.instant()).toSeconds());
+                            startSeconds.add(
+                                    Duration.between(start, clock.instant()).toMillis() / 1000.0);
                             clock.after(each, probe);
                         },
                         clock,
@@ -54,29 +55,29 @@ class ProbeWorkerTest {
     void countsThePeriodFromTheStartOfAProbe() {
         start(1, 3, Duration.ofSeconds(4), SUCCESS, SUCCESS, SUCCESS);
         clock.advance(Duration.ofMinutes(5));
-        assertThat(startSeconds).containsExactly(5L, 15L, 25L);
+        assertThat(startSeconds).containsExactly(5.0, 15.0, 25.0);
     }
 
     @Test
     void startsOneProbeAtOnceAfterOneThatTookSeveralPeriods() {
         start(1, 3, Duration.ofSeconds(25), SUCCESS, SUCCESS, SUCCESS);
         clock.advance(Duration.ofMinutes(5));
-        assertThat(startSeconds).containsExactly(5L, 30L, 55L);
+        assertThat(startSeconds).containsExactly(5.0, 30.0, 55.0);
     }
 
     @Test
     void laterProbesMoveToTheNearestHalfSecond() {
-        start(1, 3, Duration.ZERO, SUCCESS, SUCCESS, SUCCESS).tickAfter(Duration.ofMillis(1800));
+        start(1, 3, Duration.ZERO, SUCCESS, SUCCESS, SUCCESS).tickAfter(Duration.ofMillis(1300));
         clock.advance(Duration.ofMinutes(5));
 
-        assertThat(startSeconds).containsExactly(1L, 12L, 22L);
+        assertThat(startSeconds).containsExactly(1.3, 11.5, 21.5);
     }
 
     @Test
     void dropsTheEarlierTicksWhenItGetsNewOnes() {
         start(1, 3, Duration.ZERO, SUCCESS, SUCCESS).tickAfter(Duration.ofSeconds(2));
         clock.advance(Duration.ofMinutes(5));
-        assertThat(startSeconds).containsExactly(2L, 12L);
+        assertThat(startSeconds).containsExactly(2.0, 12.0);
     }
 
     @Test
