@@ -2,6 +2,7 @@
 # Image layers may be compressed with zstd (RFC 8878). aircompressor, the usual pure Java decoder, rejects two kinds of valid streams
 # that the zstd command reads: those with a skippable frame, which pzstd and zstd:chunked layers have, and those whose window is
 # above 8 MiB, as zstd --long=25 writes it. The first error calls the data malformed, although a decoder must skip such a frame.
+# Kaptan drops skippable frames and rewrites frame headers (`ZstdFrames`).
 #
 # needs: a JDK 25, Maven, micromamba
 set -euo pipefail

@@ -4,6 +4,7 @@
 # The Service has one port with a node port and one without, and its healthCheckNodePort is the next number.
 # A dry run gives the second port the number after the first, which the health check wants, too. A create draws one by chance.
 # Live with it by leaving some distance between the numbers, or by naming all of them.
+# Kaptan does not allocate ports that the request names.
 #
 # needs: micromamba, curl, openssl; free ports 24431, 24432 and 24433 on loopback
 set -euo pipefail

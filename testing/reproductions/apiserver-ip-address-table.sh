@@ -2,6 +2,7 @@
 # A dashboard asks for IPAddresses as a Table and pairs each row's cells with the column definitions, as the Table type describes.
 # kube-apiserver defines two columns, and sends three cells in each row: the object's age has no column.
 # A client that looks up the column of each cell runs out of columns. Live with it by iterating over the columns instead.
+# Kaptan sends one cell for each column.
 #
 # needs: micromamba, curl, jq, openssl; free ports 24441, 24442 and 24443 on loopback
 set -euo pipefail

@@ -3,6 +3,7 @@
 # matchPolicy, Equivalent, extends it to autoscaling/v1. kube-apiserver mutates a v2 object, and denies a
 # valid v1 object because it cannot convert the result back.
 # Live with it by naming every served version in the rule.
+# Kaptan converts the mutated object back.
 #
 # needs: micromamba, curl, openssl; free ports 24431, 24432 and 24433 on loopback
 set -euo pipefail

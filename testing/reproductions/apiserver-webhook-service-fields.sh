@@ -2,6 +2,7 @@
 # A chart renders a webhook configuration whose Service has a name, but whose namespace is empty.
 # kube-apiserver reports the missing value at `service.name`, which is set, and a missing name at `service.namespace`.
 # The message names no other field, so the author checks the wrong value. Live with it by checking both.
+# Kaptan reports the field that is missing.
 #
 # needs: micromamba, curl, jq, openssl; free ports 24451, 24452 and 24453 on loopback
 set -euo pipefail

@@ -3,6 +3,7 @@
 # containerd's CRI plugin looks the mount up by the path as it is written if a link is in the middle of the path, although it
 # follows a link at its end. /var/run is a link to /run, so /var/run/netns, which the node agents of service meshes mount, is
 # judged by the root file system. Where only /run/netns is shared, as `ip netns` leaves it without systemd, the container is refused.
+# Kaptan resolves the links in such a path.
 #
 # needs: Debian 12 on amd64, micromamba, iproute2, jq, root (for namespaces of its own, nothing else is changed)
 set -euo pipefail

@@ -2,6 +2,7 @@
 # dnsjava's jar registers an InetAddressResolverProvider (JEP 418), which does nothing unless org.dnsjava.spi.enable is set.
 # But the JDK loads only the first provider on the class path. So a program that has a resolver of its own, and uses dnsjava
 # only to parse messages, silently gets the JDK's built-in resolver if dnsjava's jar comes earlier. Put your own jar first.
+# Kaptan puts its own jar first.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

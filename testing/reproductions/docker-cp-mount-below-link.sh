@@ -2,6 +2,7 @@
 # In most images /var/run is an absolute link to /run, and /var/run/docker.sock is the usual target for a mounted Docker socket.
 # With Debian's Docker 28.5.2, such a mount makes `docker cp` fail for every file of the container, as it does the copy methods of
 # Testcontainers. It works if the link is relative, or if the mount's target is below /run.
+# Kaptan makes the node image's link relative, and mounts the socket below `/run`.
 #
 # needs: Debian 12 or newer on amd64, the docker client, root (for mount and network namespaces of its own)
 set -euo pipefail

@@ -3,6 +3,7 @@
 # Its KubernetesSerialization asks for Jackson 2's defaults, and so gets buffers for each thread again.
 # A controller with a virtual thread for each object then keeps several kilobytes alive in every thread that has sent a request.
 # Live with it by giving KubernetesSerialization a mapper whose JsonFactory has JsonRecyclerPools.defaultPool().
+# Kaptan gives its mapper one pool for all threads.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

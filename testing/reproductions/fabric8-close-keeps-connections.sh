@@ -2,6 +2,7 @@
 # Closing a fabric8 client on the JDK's transport can leave its connections open. It shuts down the executor of the JDK's HttpClient, but
 # not that client, whose sockets and selector thread end only when it is garbage collected. A process that opens a client for each
 # task holds their sockets until the next collection, and so does its API server. Seen: 5 and 9 of 10 stayed open.
+# Kaptan shuts the JDK's client down itself.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

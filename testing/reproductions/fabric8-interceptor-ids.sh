@@ -3,6 +3,7 @@
 # One that notes the start in `before` and looks it up by that id in `after` finds nothing: `before` gets the id of the request
 # that its builder comes from, and building the final request makes a new one. `consumer` and `after` agree.
 # So timers, traces and logs that join both ends by the id stay empty, silently. Note the start in `consumer`.
+# Kaptan records the start time in `consumer`.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

@@ -2,6 +2,7 @@
 # fabric8's Javadoc promises that an interceptor's `afterConnectionFailure` hears of every attempt to connect that fails.
 # It hears of all but the last one: the call stands in the code that decides about a retry, which is skipped when no retry is left.
 # A client whose retries are off, as in a controller with a back-off of its own, never calls it. Meters that count such failures stay at zero.
+# In Kaptan, informers record failures; `rest_client_requests_total` omits them.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

@@ -2,6 +2,7 @@
 # A pipeline runs `helm upgrade --values FILE`. When a setting is deleted from the file, the release returns to the chart's default,
 # unless it was the file's last one: Helm then keeps all values of the previous release, although a file was given, and says nothing.
 # `helm template` with the same arguments shows the default. Live with it by always passing --reset-values.
+# In Kaptan, a rehearsal of Flux, or with `--old-values`, passes `--reset-values`.
 #
 # needs: micromamba, curl, openssl; free ports 24441, 24442 and 24443 on loopback
 set -euo pipefail

@@ -4,6 +4,7 @@
 # a JVM goes on profiling and optimizing whatever its cache says.
 # But a later JVM without the flag compiles those methods to level 1 too, which counts no calls. They never reach C2, however busy they are.
 # Nothing warns of it. Train with -XX:TieredStopAtLevel=2, or start with the diagnostic flag -XX:-AOTReplayTraining.
+# Kaptan trains at tier 2.
 #
 # needs: micromamba
 set -euo pipefail

@@ -2,6 +2,7 @@
 # On Linux, all of 127.0.0.0/8 is local, so a program can give each of its servers an address by mapping another range onto it.
 # But an IPv4 socket of the JDK refuses every such address that ends in 255, with "Cannot assign requested address".
 # The kernel accepts it, and so does the JDK's dual-stack socket. So one server in 256 fails. Avoid these addresses.
+# Kaptan gives no LoadBalancer such an address.
 #
 # needs: Linux with IPv6, micromamba, python3
 set -euo pipefail

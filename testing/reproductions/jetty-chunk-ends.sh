@@ -4,6 +4,7 @@
 # Over HTTP/1.1 each event is a chunk, which ends with a line end. Jetty sends that line end in front of the next chunk,
 # and urllib3 hands a chunk on when it has read its end. requests and the official Kubernetes client stand on urllib3.
 # Live with it by a subclass of Jetty's HttpGenerator that sends the line end by itself once a chunk is written.
+# Kaptan terminates each chunk itself.
 #
 # needs: a JDK 25, Maven, Python 3.10 or newer with venv
 set -euo pipefail

@@ -4,6 +4,7 @@
 # It does if the server offers ALPN (by which the two sides choose HTTP/1.1 or HTTP/2), the client does not use it,
 # and the request arrives together with the end of the handshake.
 # Live with it by giving the server a VirtualThreadPool, whose threads are all virtual.
+# Kaptan uses a `VirtualThreadPool`.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

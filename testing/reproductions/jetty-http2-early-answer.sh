@@ -4,6 +4,7 @@
 # Jetty resets the stream with CANCEL instead. Java's own HttpClient then throws away the answer and reports an error.
 # So a refusal with a short body on its way, say a 404, is now and then an IOException. Over HTTP/1.1 it never is.
 # Live with it by reading short bodies before refusing.
+# Kaptan reads the rest of the body after the response.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

@@ -3,6 +3,7 @@
 # grace period allows (KEP-2238). With restartPolicy Never, the kubelet uses it only while another container of the Pod keeps
 # running. For the last one it stops the whole Pod instead, with the Pod's grace period. So the usual Pod of a Job, with one
 # container, waits for the long period that the field was meant to avoid.
+# Kaptan does the same.
 #
 # needs: Debian 12 on amd64 with cgroup v1, micromamba, iproute2, jq, root (for namespaces and a cgroup of its own)
 set -euo pipefail

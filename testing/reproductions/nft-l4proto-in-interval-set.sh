@@ -3,6 +3,7 @@
 # In a key of a concatenated interval set, nft 1.0.6 compiles a byte swap of two bytes for this field of one byte.
 # Linux 7.3 refuses that rule with "Operation not supported". The same key works in a set without intervals.
 # "ct protocol" has no such swap.
+# Kaptan uses `ct protocol` there.
 #
 # needs: Debian 12 on amd64, root (for a network namespace of its own, nothing else is changed)
 set -euo pipefail

@@ -3,6 +3,7 @@
 # The manual calls "nft list ruleset" the equivalent of iptables-save: "nft -f" takes what it prints.
 # In nft 1.0.6 it does not once such a set has an element: the whole file is refused.
 # Live with it by giving rates a burst, and by listing quotas with --terse, which leaves out the elements.
+# Kaptan regenerates its rules instead of restoring them.
 #
 # needs: Debian 12 on amd64, root (for a network namespace of its own, nothing else is changed)
 set -euo pipefail

@@ -4,6 +4,7 @@
 # In nft 1.0.6 the first transaction takes it, and later rules that use the same map are refused.
 # With "tcp dport" in its place they are taken, but silently match TCP alone.
 # Live with it by keeping a map for each protocol.
+# Kaptan keeps one map per protocol.
 #
 # needs: Debian 12 on amd64, root (for a network namespace of its own, nothing else is changed)
 set -euo pipefail

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # TCP refuses a connection with RST and ACK, and a client in SYN-SENT ignores a reset without ACK (RFC 9293, 3.10.7.3). Debian 12's pasta
 # sends RST alone when the host's port is closed, so a client in its namespace reports a timeout instead of a refusal.
+# Kaptan lets an nftables rule refuse the client's repeated SYN.
 #
 # needs: root, apt-get on Debian 12, python3, iproute2
 set -euo pipefail

@@ -3,6 +3,7 @@
 # It exits with 0, and the lines are missing from the middle of the output as well as from its end. Without --follow, all are there.
 # Seen: 20000 lines without --follow, and 12286 with it. The log endpoints of its API behave alike.
 # Live with it by reading the file in .HostConfig.LogConfig.Path, which has the CRI's format.
+# Kaptan reads the log file.
 #
 # needs: root, micromamba, busybox-static
 set -euo pipefail

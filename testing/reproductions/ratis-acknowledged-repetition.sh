@@ -3,6 +3,7 @@
 # It answers SUCCESS with the last index of the second request, and writes nothing of it, also where that one has more entries.
 # With raft.server.log.append-entries.compose.enabled=false it writes them.
 # Live with it by that setting, or by handing a request over only when the earlier ones that it does not continue are answered.
+# Kaptan delays the request until the earlier one completes.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

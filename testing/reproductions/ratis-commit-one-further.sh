@@ -3,6 +3,7 @@
 # A follower of Ratis commits one entry more where the request names no previous entry: it counts from index 0 instead of -1.
 # The follower here has the entries 0 to 2 of its own leader, so nothing comes of it but the number.
 # Live with it by lowering leaderCommit of such a request to its last entry before Ratis gets it.
+# Kaptan lowers the request's commit index.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

@@ -3,6 +3,7 @@
 # that is not its own: the common ForkJoinPool, which all code of the JVM shares and which has one thread on two cores.
 # With raft.server.log.append-entries.compose.enabled=false it does not.
 # Live with it by giving your own asynchronous work an executor, or by that setting.
+# Kaptan keeps blocking work off that pool.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

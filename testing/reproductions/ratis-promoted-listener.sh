@@ -4,6 +4,7 @@
 # Until another server leads, the new voter neither becomes leader nor helps to elect one, though Ratis reports success
 # and the server calls itself a follower. A group that went from two voters to three is then no safer than before.
 # Live with it by transferring leadership to another of the old voters after the change.
+# Kaptan marks new voters as caught up.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

@@ -3,6 +3,7 @@
 # Where Netty's bundled library cannot be loaded, as in a native image without it, the client falls back to the JDK,
 # and building the server throws UnsatisfiedLinkError. None of GrpcTlsConfig's constructors takes a provider.
 # Live with it by GrpcTlsConfig.newBuilder().setSslProvider(SslProvider.JDK).
+# Kaptan names the provider.
 #
 # needs: a JDK 25, Maven
 set -euo pipefail

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # runc's help describes delete --force as what deletes a container that is still running. It also sleeps for 100 ms on a container
 # that has stopped long ago, which a plain delete does not. Whoever always passes the flag pays that for each container.
+# Kaptan kills its trial container itself, and deletes it without the flag.
 #
 # needs: root, micromamba
 set -euo pipefail
