@@ -2,7 +2,6 @@ package dev.kaptan.cli.clusterfile;
 
 import dev.kaptan.api.engine.rest.service.ServiceAllocator.NodePortRange;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
-import dev.kaptan.cli.envtest.ApiSelectionFlags;
 import dev.kaptan.standalone.datadir.ClusterSetting;
 
 import org.apache.commons.lang3.math.NumberUtils;
@@ -35,6 +34,8 @@ record ComponentFlags(OptionsBuilder options) {
                     audit-log-maxsize=audit.log-maxsize audit-log-maxbackup=audit.log-maxbackup
                     authentication-config=authentication-config authorization-config=authorization-config
                     authentication-token-webhook-config-file=authentication-token-webhook.config-file
+                    authentication-token-webhook-version=authentication-token-webhook.version
+                    authentication-token-webhook-cache-ttl=authentication-token-webhook.cache-ttl
                     token-auth-file=token-file request-timeout=limits.request-timeout
                     max-requests-inflight=limits.max-requests-inflight
                     max-mutating-requests-inflight=limits.max-mutating-requests-inflight
@@ -85,24 +86,9 @@ record ComponentFlags(OptionsBuilder options) {
                     v | vmodule | profiling | bind-address | address | leader-elect.* | kube-api-(qps|burst)
                     | listen-metrics-urls | metrics-bind-address | unsafe-no-fsync | conntrack.* | cgroup-(driver|root)
                     | serialize-image-pulls | max-parallel-image-pulls | registry-(pull-)?(qps|burst) | audit-log-maxage
-                    | concurrent-.* | event-(qps|burst|record-qps) | node-monitor-period | node-status-update-frequency
+                    | .*-sync-period | concurrent-.* | event-(qps|burst|record-qps) | node-monitor-period | node-status-update-frequency
                     | (secure-)?port | healthz-(bind-address|port) | logging(-format)? | runtime-request-timeout
                     | protect-kernel-defaults | fail-cgroup-?v1 | audit-log-(format|compress) | housekeeping-interval | etcd-expose-metrics | debug
-                    """,
-                    Pattern.COMMENTS);
-
-    /**
-     * Gates that graduated before the oldest release that Kaptan serves, or on by default since.
-     */
-    private static final Pattern GRADUATED =
-            Pattern.compile(
-                    """
-                    CronJobTimeZone | CSIMigration | EndpointSlice | EphemeralContainers | ExpandPersistentVolumes
-                    | GracefulNodeShutdown | GRPCContainerProbe | HPAContainerMetrics | IPv6DualStack
-                    | JobPodFailurePolicy | PodSecurity | RotateKubeletServerCertificate | ServerSideApply
-                    | ServiceAccountIssuerDiscovery | StartupProbe | StatefulSetAutoDeletePVC | StatefulSetStartOrdinal
-                    | StructuredAuth(entic|oriz)ationConfiguration | TopologyAwareHints | TTLAfterFinished
-                    | KubeletInUserNamespace
                     """,
                     Pattern.COMMENTS);
 
@@ -243,13 +229,7 @@ record ComponentFlags(OptionsBuilder options) {
     }
 
     void featureGate(String gate, boolean on, FileField field) {
-        try {
-            if (!on || !GRADUATED.matcher(gate).matches()) {
-                ApiSelectionFlags.requireDefault(options.release(), gate, on);
-            }
-        } catch (IllegalArgumentException e) {
-            field.refuse("is not supported: " + e.getMessage());
-        }
+        new FeatureGateReader(options.release()).read(gate, on, field);
     }
 
     void runtimeConfig(String key, boolean on, FileField field) {

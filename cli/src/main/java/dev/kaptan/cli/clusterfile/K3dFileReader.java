@@ -380,7 +380,8 @@ final class K3dFileReader {
                     field.note(
                             "has no effect: a metrics-server that you install replaces the built-in"
                                     + " API");
-            default -> field.refuse("is not supported: Kaptan cannot turn off " + addOn);
+            case "coredns" -> field.refuse("is not supported: Kaptan always serves DNS");
+            default -> field.note("has no effect: Kaptan has no " + addOn);
         }
     }
 }

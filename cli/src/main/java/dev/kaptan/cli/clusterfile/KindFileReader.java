@@ -116,7 +116,7 @@ record KindFileReader(OptionsBuilder options) {
                 port.note("has no hostPort, and gets " + target + " rather than a random one");
                 hostPort = target;
             }
-            var address = port.get("listenAddress").textOr(PortMapping.LOCALHOST);
+            var address = ipv4(port.get("listenAddress"));
             options.add(
                     ClusterSetting.PUBLISH,
                     "%s:%s:%s/%s"
@@ -125,6 +125,16 @@ record KindFileReader(OptionsBuilder options) {
                     name,
                     port);
         }
+    }
+
+    /** Ports are published over IPv4. */
+    private static String ipv4(FileField address) {
+        var counterpart = Map.of("::", "0.0.0.0", "::1", PortMapping.LOCALHOST).get(address.text());
+        if (counterpart == null) {
+            return address.textOr(PortMapping.LOCALHOST);
+        }
+        address.note("is %s instead".formatted(counterpart));
+        return counterpart;
     }
 
     private void readNetworking(FileField networking, int nodes) {

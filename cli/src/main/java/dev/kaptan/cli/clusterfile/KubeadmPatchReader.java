@@ -20,6 +20,23 @@ record KubeadmPatchReader(OptionsBuilder options, String node, boolean first, in
 
     private static final String COMPONENT_KEYS = "extraArgs extraVolumes extraEnvs";
 
+    /** The fields of kubeadm that are not read below. It ignores those that it does not know. */
+    private static final List<String> OTHER_FIELDS =
+            List.of(
+                    "bootstrapTokens",
+                    "caCertificateValidityPeriod",
+                    "caCertPath",
+                    "certificateKey",
+                    "certificatesDir",
+                    "certificateValidityPeriod",
+                    "controlPlane",
+                    "discovery",
+                    "dryRun",
+                    "encryptionAlgorithm",
+                    "featureGates",
+                    "patches",
+                    "proxy");
+
     private ComponentFlags flags() {
         return new ComponentFlags(options);
     }
@@ -132,8 +149,10 @@ record KubeadmPatchReader(OptionsBuilder options, String node, boolean first, in
                     flags().kubelet(flagOf(key), valueOf(field), node, field);
                 } else if (kind.equals("KubeProxyConfiguration")) {
                     flags().kubeProxy(flagOf(key), valueOf(field), field);
-                } else {
+                } else if (OTHER_FIELDS.contains(key)) {
                     flags().other(flagOf(key), valueOf(field), field);
+                } else {
+                    field.note("has no effect, as in kind: kubeadm has no such field");
                 }
             }
         }

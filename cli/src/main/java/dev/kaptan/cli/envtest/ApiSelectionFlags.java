@@ -105,6 +105,17 @@ public final class ApiSelectionFlags {
         return switches;
     }
 
+    /** Returns whether {@link #requireDefault} knows the value of a feature gate. */
+    public static boolean knowsGate(String name) {
+        return gateNamed(name).isPresent() || ALWAYS_ON.contains(name) || name.equals("AllAlpha");
+    }
+
+    private static Optional<FeatureGate> gateNamed(String name) {
+        return Stream.of(FeatureGate.values())
+                .filter(gate -> gate.name().replace("_", "").equalsIgnoreCase(name))
+                .findFirst();
+    }
+
     /**
      * Checks that a release has a feature gate at that value anyway.
      *
@@ -122,16 +133,15 @@ public final class ApiSelectionFlags {
 
     private static KubernetesRelease with(KubernetesRelease release, String name, boolean on) {
         var problem = "--feature-gates=%s=%s is not supported: ".formatted(name, on);
-        for (var gate : FeatureGate.values()) {
-            if (gate.name().replace("_", "").equalsIgnoreCase(name)) {
-                try {
-                    return release.with(gate, on);
-                } catch (IllegalArgumentException e) {
-                    throw new UserException(problem + e.getMessage(), e);
-                }
+        var gate = gateNamed(name);
+        if (gate.isPresent()) {
+            try {
+                return release.with(gate.get(), on);
+            } catch (IllegalArgumentException e) {
+                throw new UserException(problem + e.getMessage(), e);
             }
         }
-        if (!ALWAYS_ON.contains(name) && !name.equals("AllAlpha")) {
+        if (!knowsGate(name)) {
             throw new UserException(problem + "Kaptan does not know this gate");
         }
         boolean fixed = ALWAYS_ON.contains(name);

@@ -156,6 +156,58 @@ class ClusterFileTest {
     }
 
     @Test
+    void aGateIsRefusedOnlyIfItChangesADefault() throws IOException {
+        var gates =
+                "featureGates: {EventedPLEG: %s, WatchListClient: %s, MixedProtocolLBService:"
+                        + " true}\n";
+
+        assertThat(read(KIND + gates.formatted(false, true), Map.of()).notes())
+                .hasSize(2)
+                .allMatch(note -> note.endsWith("is on by default, or no longer exists"));
+        assertThat(problemsOf(KIND + gates.formatted(true, false)))
+                .containsExactly(
+                        "3: featureGates.EventedPLEG is not supported: kaptan up cannot turn"
+                                + " EventedPLEG on",
+                        "3: featureGates.WatchListClient is not supported: kaptan up cannot turn"
+                                + " WatchListClient off");
+    }
+
+    @Test
+    void whatKubeadmAndK3sWouldIgnoreIsNoted() throws IOException {
+        var patch = KIND + "kubeadmConfigPatches: ['{kind: ClusterConfiguration, %s: {a: b}}']\n";
+        var addOn = K3D + "options: {k3s: {extraArgs: [{arg: --disable=%s}]}}\n";
+
+        assertThat(read(patch.formatted("schedulerExtraArgs"), Map.of()).notes())
+                .singleElement()
+                .asString()
+                .endsWith("kubeadm has no such field");
+        assertThat(problemsOf(patch.formatted("patches")))
+                .singleElement()
+                .asString()
+                .endsWith("no such setting");
+        assertThat(read(addOn.formatted("helm-controller"), Map.of()).notes())
+                .singleElement()
+                .asString()
+                .endsWith("Kaptan has no helm-controller");
+        assertThat(problemsOf(addOn.formatted("coredns")))
+                .singleElement()
+                .asString()
+                .endsWith("always serves DNS");
+    }
+
+    @Test
+    void aPortOnIpv6GetsItsIpv4Counterpart() throws IOException {
+        var ports =
+                "nodes: [{extraPortMappings: [{containerPort: 80, hostPort: 8080, listenAddress:"
+                        + " '::'}, {containerPort: 81, hostPort: 8081, listenAddress: '::1'}]}]\n";
+
+        assertThat(flagsOf(KIND + ports))
+                .contains(
+                        "publish 0.0.0.0:8080:80/TCP@kind-control-plane",
+                        "publish 127.0.0.1:8081:81/TCP@kind-control-plane");
+    }
+
+    @Test
     void refusesEverythingAtOnceWithItsLine() {
         assertThat(
                         problemsOf(
