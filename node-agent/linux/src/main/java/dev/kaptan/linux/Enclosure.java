@@ -14,7 +14,7 @@ public final class Enclosure {
     /** The system property with the directory that is deleted when the command ends. */
     public static final String PROPERTY = "kaptan.enclosure";
 
-    /** The command's network namespace. The AppArmor profile of pasta allows this directory. */
+    /** The command's network namespace. */
     public static final Path NETWORK = Path.of("/run/netns/kaptan");
 
     /** The first process of the enclosure stays on the host's network. */

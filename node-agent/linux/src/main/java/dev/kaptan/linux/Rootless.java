@@ -16,7 +16,7 @@ public final class Rootless {
     /** Exists only in such namespaces. */
     public static final Path DIRECTORY = Path.of("/run/kaptan-rootless");
 
-    /** The cluster's network namespace. The AppArmor profile of pasta allows this directory. */
+    /** The cluster's network namespace. */
     public static final Path NETWORK = Path.of("/run/netns/kaptan");
 
     /** The cluster's interface to other hosts. */

@@ -52,20 +52,7 @@ public final class NetworkToolsFetcher {
 
     /** Creates a fetcher that stores the programs in the directory from {@link #directory}. */
     public NetworkToolsFetcher(Path directory) {
-        this(
-                directory,
-                name -> EngineBinaries.hostHas(name) && !isConfined(name),
-                List.of(),
-                Rootless.isEntered());
-    }
-
-    /** The AppArmor profile of an installed pasta does not let it open the cluster's network. */
-    private static boolean isConfined(String program) {
-        return program.equals(PASTA)
-                && Files.exists(Path.of("/proc/self/attr/apparmor/current"))
-                && Stream.of("usr.bin.pasta", "usr.bin.passt")
-                        .map(Path.of("/etc/apparmor.d")::resolve)
-                        .anyMatch(Files::exists);
+        this(directory, EngineBinaries::hostHas, List.of(), Rootless.isEntered());
     }
 
     NetworkToolsFetcher(

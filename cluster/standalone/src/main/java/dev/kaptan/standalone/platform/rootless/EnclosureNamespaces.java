@@ -52,7 +52,7 @@ public final class EnclosureNamespaces {
                 mount -n --rbind /sys/fs/cgroup "$stage"
                 unshare --net="$network" mount -n -t sysfs sysfs /sys
                 mount -n --move "$stage" /sys/fs/cgroup
-                [ -z "$uplink" ] || pasta $uplink --netns "$network" 2>/run/pasta.log ||
+                [ -z "$uplink" ] || sh -c "$uplink" kaptan "$network" pasta /dev/stdout >/dev/null 2>/run/pasta.log ||
                     { echo "kaptan: pasta does not start: $(tail -n 1 /run/pasta.log)" >&2; exit 1; }
                 mount -n --make-rshared /
             )
@@ -86,7 +86,7 @@ public final class EnclosureNamespaces {
                 "kaptan",
                 path,
                 Enclosure.NETWORK.toString(),
-                egress ? Uplink.OPTIONS : "");
+                egress ? Uplink.SCRIPT : "");
     }
 
     /** Shows a directory at another path, until the enclosure of this process ends. */

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,12 +27,26 @@ public record Uplink(Path fetched, Path pidFile) {
      * It forwards no ports, and does not lead Pods to the host's loopback. By default it would also
      * copy the host's address, which Pods could then not reach.
      */
-    static final String OPTIONS =
+    private static final String OPTIONS =
             "--quiet --stderr --runas 0:0 --no-netns-quit --config-net --ns-ifname "
                     + Rootless.UPLINK
                     + " --address 169.254.78.2 --netmask 30 --gateway 169.254.78.1 --no-map-gw"
                     + " --no-dhcp --no-dhcpv6 -t none -u none -T none -U none --mtu "
                     + Rootless.MTU;
+
+    /**
+     * Takes a network namespace, the program and a name of standard output, and prints pasta's pid.
+     * The AppArmor profile of a packaged pasta denies it most paths, so it gets the namespace as
+     * its input and writes no file. It keeps its output open, so only one line is read.
+     */
+    static final String SCRIPT =
+            """
+            nsenter --net="$1" sh -c 'echo $$; exec sleep 60' | {
+                read -r member && exec <"/proc/$member/ns/net" && kill "$member" &&
+                    exec "$2" %s --netns /proc/self/fd/0 --pid "$3"
+            } | grep -m 1 .
+            """
+                    .formatted(OPTIONS);
 
     public boolean isUp() {
         return Files.exists(Path.of("/sys/class/net", Rootless.UPLINK));
@@ -45,16 +57,39 @@ public record Uplink(Path fetched, Path pidFile) {
         stop(); // one that serves earlier namespaces
         var failure = deviceProblem();
         if (failure == null) {
-            var command =
-                    new ArrayList<>(List.of(Files.exists(fetched) ? fetched.toString() : "pasta"));
-            command.addAll(List.of(OPTIONS.split(" ")));
-            command.addAll(
-                    List.of("--netns", Rootless.NETWORK.toString(), "--pid", pidFile.toString()));
-            var result = Program.of(command).await();
-            failure = result.succeeded() ? null : describe(result.output());
+            failure = run();
         }
         HostFact.UPLINK_FAILURE.record(
                 failure == null ? "" : "Pods and image pulls cannot reach other hosts: " + failure);
+    }
+
+    /** Returns why pasta did not start, or null. The name of its output identifies its process. */
+    private @Nullable String run() throws IOException, InterruptedException {
+        var output = Path.of(pidFile + ".out");
+        Files.deleteIfExists(output);
+        Files.createSymbolicLink(output, Path.of("/dev/stdout"));
+        try {
+            var program = Files.exists(fetched) ? fetched.toString() : "pasta";
+            var result =
+                    Program.of(
+                                    "sh",
+                                    "-c",
+                                    SCRIPT,
+                                    "kaptan",
+                                    Rootless.NETWORK.toString(),
+                                    program,
+                                    output.toString())
+                            .await();
+            if (!result.succeeded()) {
+                return describe(result.output());
+            }
+            Files.write(
+                    pidFile,
+                    result.output().lines().filter(line -> line.matches("[0-9]+")).toList());
+            return null;
+        } finally {
+            Files.delete(output);
+        }
     }
 
     private String describe(String output) {
