@@ -40,7 +40,7 @@ jobs:
           restore-keys: qualify-${{ matrix.group }}-
       - run: sudo -E env "PATH=$PATH" tools/install-test-tools
       - name: Install what testing/vm needs
-        run: sudo apt-get install -y --no-install-recommends systemd kmod cpio nfs-kernel-server
+        run: sudo apt-get install -y --no-install-recommends systemd kmod cpio nfs-kernel-server apparmor selinux-policy-default policycoreutils
       - run: sudo -E env "PATH=$PATH" tools/qualify --record="$RECORD" --minutes=${{ inputs.minutes || 320 }} '${{ matrix.group }}/*'
       - if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .

@@ -24,7 +24,12 @@ class VmIT {
                         "cluster --engine embedded",
                         "cluster --engine docker qos",
                         "without-root systemd",
-                        "without-root cpu-only"));
+                        "without-root cpu-only",
+                        "security-module apparmor embedded",
+                        "security-module apparmor docker",
+                        "security-module apparmor user",
+                        "security-module selinux embedded",
+                        "security-module selinux docker"));
     }
 
     @ParameterizedTest

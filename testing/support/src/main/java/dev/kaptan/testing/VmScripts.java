@@ -14,7 +14,9 @@ public final class VmScripts {
 
     /** Fails the test if the script fails, and skips it if this host cannot start the VM. */
     public static void run(String script, String... arguments) {
-        var check = "[ $(id -u) = 0 ] && type systemctl depmod cpio busybox dockerd";
+        var check =
+                "[ $(id -u) = 0 ] && type systemctl depmod cpio busybox dockerd apparmor_parser"
+                    + " semodule";
         assumeTrue(
                 ExternalCommand.of("bash", "-c", check).run(TIMEOUT).exitCode() == 0,
                 "needs root and the packages that testing/vm/run names");
