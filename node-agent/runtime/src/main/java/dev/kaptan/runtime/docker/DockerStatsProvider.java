@@ -7,6 +7,7 @@ import dev.kaptan.runtime.ContainerRuntimeException.Kind;
 import dev.kaptan.runtime.ContainerUsage;
 import dev.kaptan.runtime.ExtendedContainerStats;
 import dev.kaptan.runtime.host.DirectoryUsage;
+import dev.kaptan.runtime.host.HostMounts;
 import dev.kaptan.runtime.http.EngineResponse;
 import dev.kaptan.runtime.kernel.CgroupStatsReader;
 
@@ -78,11 +79,19 @@ final class DockerStatsProvider {
             return null;
         }
         DockerExceptionTranslator.check(Kind.OTHER, engineResponse);
-        String layer = engine.tree(engineResponse).at("/GraphDriver/Data/UpperDir").asText();
-        if (layer.isEmpty() || !Files.isReadable(Path.of(layer))) {
-            return null;
+        Path layer = writableLayer(containerId, engine.tree(engineResponse));
+        return layer != null && Files.isReadable(layer) ? DirectoryUsage.files(layer) : null;
+    }
+
+    /** With the containerd image store, only the container's process knows it. */
+    private @Nullable Path writableLayer(String containerId, JsonNode container) {
+        String named = container.at("/GraphDriver/Data/UpperDir").asText();
+        if (!named.isEmpty()) {
+            return Path.of(named);
         }
-        return DirectoryUsage.files(Path.of(layer));
+        long pid = container.at("/State/Pid").asLong();
+        boolean visible = cgroups.usage(pid, containerId, clock.instant()) != null;
+        return visible ? HostMounts.writableLayerOf(pid) : null;
     }
 
     /**

@@ -75,8 +75,9 @@ public final class HostMounts {
      * A line of {@code mountinfo} (proc_pid_mountinfo(5)).
      *
      * @param source the device, and the directory of its file system that is mounted
+     * @param options those of the file system, separated by commas
      */
-    record Entry(String id, String source, Path point, List<String> tags) {
+    record Entry(String id, String source, Path point, List<String> tags, String options) {
 
         boolean shared() {
             return has("shared:");
@@ -96,6 +97,24 @@ public final class HostMounts {
                 .isPresent();
     }
 
+    /**
+     * Returns the upper directory of a process's root; null if that is no overlay, or the process
+     * has exited.
+     */
+    public static @Nullable Path writableLayerOf(long pid) {
+        var key = "upperdir=";
+        try {
+            return containing(read(Path.of("/proc/" + pid + "/mountinfo")), Path.of("/")).stream()
+                    .flatMap(root -> Stream.of(root.options().split(",")))
+                    .filter(option -> option.startsWith(key))
+                    .map(option -> path(unescaped(option.substring(key.length()))))
+                    .findFirst()
+                    .orElse(null);
+        } catch (IOException exited) {
+            return null;
+        }
+    }
+
     /** Reads bytes and not text, because a mount point need not be valid in any encoding. */
     static List<Entry> read(Path mountinfo) throws IOException {
         return Stream.of(Files.readString(mountinfo, ISO_8859_1).split("\n", -1))
@@ -106,7 +125,8 @@ public final class HostMounts {
                                 fields.getFirst(),
                                 fields.get(2) + " " + fields.get(3),
                                 path(unescaped(fields.get(4))),
-                                fields.subList(6, fields.indexOf("-"))))
+                                fields.subList(6, fields.indexOf("-")),
+                                fields.getLast()))
                 .toList();
     }
 
