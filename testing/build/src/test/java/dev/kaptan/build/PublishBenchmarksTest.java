@@ -28,10 +28,10 @@ class PublishBenchmarksTest {
                 cat >testing/benchmarks/run <<'END'
                 echo "$*" >>testing/benchmarks/target/calls
                 [ "$1" != "${FAILING:-}" ] || exit 1
-                printf '%s\\n' command '' '| What | Target | Ratio |' '| --- | --- | --- |' "| $1 | met | 0.5 [0.4..0.6] |" '| other | met | 2 |' '' '2 cores, load average 1'
+                printf '%s\\n' command '' '| What | Target | Ratio |' '| --- | --- | --- |' "| $1 | met | 0.5 [0.4..0.6] |" '| other | met | 2 |' '' '| Growth | Kaptan |' '| tenfold | 9 |' '' '2 cores, load average 1'
                 END
                 chmod +x testing/benchmarks/run
-                printf '%s\\n' '<!-- host -->' old '<!-- end -->' '<!-- benchmark: a --etcd=$ETCD -->' old '<!-- end -->' text '<!-- benchmark: b -->' '<!-- end -->' >docs/reference/performance.md
+                printf '%s\\n' '<!-- host -->' old '<!-- end -->' '`testing/benchmarks/run a --etcd=$ETCD`' old '<!-- end -->' text '`testing/benchmarks/run b`' '<!-- end -->' >docs/reference/performance.md
                 printf '%s\\n' '<!-- medians: b # a|b -->' old '<!-- end -->' >README.md
                 echo target >.gitignore
                 git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a
@@ -54,7 +54,7 @@ class PublishBenchmarksTest {
                         "text",
                         "| b | 0.5 [0.4..0.6] |",
                         "| other | 2 |")
-                .doesNotContain("old", "Target");
+                .doesNotContain("old", "Target", "tenfold");
         assertThat(checkout.root().resolve("README.md"))
                 .hasContent(
                         "<!-- medians: b # a|b -->\n"
