@@ -97,8 +97,7 @@ final class InMemoryNode implements AutoCloseable {
 
     InMemoryNode(Path directory, KubernetesRelease release) throws IOException {
         this.directory = directory;
-        // The kubelet 1.34 is recorded with two features of 1.35.
-        var served = release.equals(KubernetesRelease.V1_34) ? "1.35" : release.toString();
+        var served = KubeletRecordings.servedFor(release).toString();
         cluster = KaptanCluster.builder().inMemory().kubernetesVersion(served).enableOnly().start();
         client = ScenarioPod.inNewNamespace(cluster.client());
         node = ModelSerialization.SHARED.unmarshal(NODE.formatted(release), Node.class);
