@@ -41,7 +41,10 @@ record FeatureGateReader(KubernetesRelease release) {
     private static final String WITHOUT_ROOT = "KubeletInUserNamespace";
 
     void read(String gate, boolean on, FileField field) {
-        if (ApiSelectionFlags.knowsGate(gate) && !gate.equals(WITHOUT_ROOT)) {
+        if (on && gate.equals(WITHOUT_ROOT)) {
+            return;
+        }
+        if (ApiSelectionFlags.knowsGate(gate)) {
             try {
                 ApiSelectionFlags.requireDefault(release, gate, on);
             } catch (IllegalArgumentException e) {

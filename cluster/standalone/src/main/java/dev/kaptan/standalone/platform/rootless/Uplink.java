@@ -37,12 +37,13 @@ public record Uplink(Path fetched, Path pidFile) {
     /**
      * Takes a network namespace, the program and a name of standard output, and prints pasta's pid.
      * The AppArmor profile of a packaged pasta denies it most paths, so it gets the namespace as
-     * its input and writes no file. It keeps its output open, so only one line is read.
+     * its input and writes no file. It keeps its output open, so only one line is read. The
+     * namespace's member ends with its pipe.
      */
     static final String SCRIPT =
             """
-            nsenter --net="$1" sh -c 'echo $$; exec sleep 60' | {
-                read -r member && exec <"/proc/$member/ns/net" && kill "$member" &&
+            nsenter --net="$1" sh -c 'echo $$; exec yes 2>/dev/null' | {
+                read -r member && exec <"/proc/$member/ns/net" &&
                     exec "$2" %s --netns /proc/self/fd/0 --pid "$3"
             } | grep -m 1 .
             """
