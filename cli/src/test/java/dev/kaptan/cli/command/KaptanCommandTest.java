@@ -169,7 +169,7 @@ class KaptanCommandTest {
         assertThat(err.toString().lines())
                 .containsExactly(
                         "kaptan: no TLS connection to the API server (Received fatal alert:"
-                            + " bad_certificate): see kaptan status");
+                                + " bad_certificate): see kaptan status");
     }
 
     @Test

@@ -16,7 +16,7 @@ public final class VmScripts {
     public static void run(String script, String... arguments) {
         var check =
                 "[ $(id -u) = 0 ] && type systemctl depmod cpio busybox dockerd apparmor_parser"
-                    + " semodule";
+                        + " semodule";
         assumeTrue(
                 ExternalCommand.of("bash", "-c", check).run(TIMEOUT).exitCode() == 0,
                 "needs root and the packages that testing/vm/run names");
