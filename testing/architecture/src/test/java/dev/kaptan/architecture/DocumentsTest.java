@@ -31,7 +31,8 @@ class DocumentsTest {
     private static final Pattern SAVED_KUBECONFIG = Pattern.compile("(?m)^(.*kubeconfig.* > .*)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern GENERATED =
-            Pattern.compile("(?s)<!-- (?:benchmark|medians): [^\\n]+ -->(.*?)<!-- end -->");
+            Pattern.compile(
+                    "(?sm)^(?:`testing/benchmarks/run|<!-- medians:) [^\\n]+(.*?)<!-- end -->");
     private static final Pattern DECISION = Pattern.compile("\\bADR (\\d+)");
     private static final Pattern DECISION_TITLE = Pattern.compile("^# (\\d+)\\. ");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md)");

@@ -3,6 +3,7 @@ package dev.kaptan.standalone.platform.rootless;
 import dev.kaptan.helpers.net.SocketTable;
 import dev.kaptan.linux.Rootless;
 import dev.kaptan.linux.Rootless.HostFact;
+import dev.kaptan.service.DurableFiles;
 import dev.kaptan.service.Program;
 import dev.kaptan.standalone.platform.ExternalPrograms;
 
@@ -84,9 +85,8 @@ public record Uplink(Path fetched, Path pidFile) {
             if (!result.succeeded()) {
                 return describe(result.output());
             }
-            Files.write(
-                    pidFile,
-                    result.output().lines().filter(line -> line.matches("[0-9]+")).toList());
+            var pid = result.output().lines().filter(line -> line.matches("[0-9]+")).findFirst();
+            DurableFiles.write(pidFile, pid.orElseThrow() + "\n");
             return null;
         } finally {
             Files.delete(output);
