@@ -1,53 +1,4 @@
-# Upstream's feature gates. docs/reference/feature-gates.md is generated from this file.
-
-# Those that the newest release enables by default. LiveDefaultsTest compares them with its API server.
-enabled:
-  [AggregatedDiscoveryRemoveBetaType, AllowParsingUserUIDFromCertAuth, AllowServiceExternalIPs,
-   AllowUnsafeMalformedObjectDeletion, APIResponseCompression, APIServerIdentity,
-   AuthorizePodWebsocketUpgradeCreatePermission, ClearingNominatedNodeNameAfterBinding, ClusterTrustBundle,
-   ClusterTrustBundleProjection, ComponentFlagz, ComponentStatusz, ConcurrentWatchObjectDecode,
-   ConstrainedImpersonation, ContainerCheckpoint, ContainerRestartRules, ContextualLogging,
-   CPUManagerPolicyBetaOptions, CPUManagerPolicyOptions, CRDObservedGenerationTracking, CRDValidationRatcheting,
-   CSIServiceAccountTokenSecrets, CustomCPUCFSQuotaPeriod, CustomResourceFieldSelectors, DeclarativeValidation,
-   DeclarativeValidationBeta, DeploymentReplicaSetTerminatingReplicas, DetectCacheInconsistency,
-   DisableAllocatorDualWrite, DisableCPUQuotaWithExclusiveCPUs, DisableNodeKubeProxyVersion, DRAAdminAccess,
-   DRAConsumableCapacity, DRADeviceBindingConditions, DRADeviceTaintRules, DRADeviceTaints, DRAExtendedResource,
-   DRAPartitionableDevices, DRAPrioritizedList, DRAResourceClaimDeviceStatus,
-   DRAResourceClaimGranularStatusAuthorization, DRASchedulerFilterTimeout, DynamicResourceAllocation, EnvFiles,
-   EtcdRangeStream, ExcludeAdmissionWebhookVirtualResources, ExecProbeTimeout, ExtendWebSocketsToKubelet,
-   ExternalServiceAccountTokenSigner, GracefulNodeShutdown, GracefulNodeShutdownBasedOnPodPriority, HostnameOverride,
-   HPAConfigurableTolerance, HPAGeneration, HPAOptimizedSelectorStore, HPAScaleToZero, HugepageAwareEviction,
-   ImageMaximumGCAge, ImageVolume, InPlacePodLevelResourcesVerticalScaling, InPlacePodVerticalScaling,
-   InPlacePodVerticalScalingInitContainers, JobManagedBy, KubeletCgroupDriverFromCRI, KubeletCrashLoopBackOffMax,
-   KubeletEnsureSecretPulledImages, KubeletFineGrainedAuthz, KubeletInUserNamespace,
-   KubeletPodResourcesDynamicResources, KubeletPodResourcesGet, KubeletPodResourcesListUseActivePods, KubeletPSI,
-   KubeletSeparateDiskGC, KubeletServiceAccountTokenForCredentialProviders, KubeletTracing, KubeProxyIPVS,
-   ListFromCacheSnapshot, LoggingBetaOptions, ManifestBasedAdmissionControlConfig, MatchLabelKeysInPodAffinity,
-   MatchLabelKeysInPodTopologySpread, MatchLabelKeysInPodTopologySpreadSelectorMerge, MaxUnavailableStatefulSet,
-   MemoryQoS, MultiCIDRServiceAllocator, MutableCSINodeAllocatableCount, MutablePodResourcesForSuspendedJobs,
-   MutableSchedulingDirectivesForSuspendedJobs, MutatingAdmissionPolicy, NativeHistograms, NFTablesNetlink,
-   NFTablesProxyMode, NodeControllerLeaseCircuitBreaker, NodeDeclaredFeatures, NodeInclusionPolicyInPodTopologySpread,
-   NodeLogQuery, NodeSwap, NominatedNodeNameForExpectation, OpenAPIEnums, OpportunisticBatching,
-   PersistentVolumeClaimUnusedSinceTime, PLEGOnDemandRelist, PodCertificateRequest, PodDeletionCost,
-   PodLevelResources, PodLevelResourcesFixDefaulting, PodLevelResourcesFixKubeletQOSClass,
-   PodObservedGenerationTracking, PodReadyToStartContainersCondition, PodsAPI, PodSchedulingReadiness,
-   PodTopologyLabelsAdmission, PortForwardWebsockets, PreferSameTrafficDistribution, ProcMountType,
-   RecoverVolumeExpansionFailure, RecursiveReadOnlyMounts, RelaxedEnvironmentVariableValidation,
-   RelaxedServiceNameValidation, ReloadKubeletClientCAFile, ReloadKubeletServerCertificateFile,
-   RemoteRequestHeaderUID, ResourceHealthStatus, ResourceHealthStatusMessage, RestartAllContainersOnContainerExits,
-   RotateKubeletServerCertificate, SchedulerAsyncPreemption, SchedulerPopFromBackoffQ, SELinuxChangePolicy,
-   SELinuxMount, SELinuxMountReadWriteOncePod, SeparateTaintEvictionController, ServiceAccountNodeAudienceRestriction,
-   ServiceAccountTokenJTI, ServiceAccountTokenNodeBinding, ServiceAccountTokenNodeBindingValidation,
-   ServiceAccountTokenPodNodeInfo, ServiceCIDRStatusFieldWiping, SizeBasedListCostEstimate,
-   StaleControllerConsistencyDaemonSet, StaleControllerConsistencyHPA, StaleControllerConsistencyJob,
-   StaleControllerConsistencyReplicaSet, StaleControllerConsistencyStatefulSet, StatefulSetSemanticRevisionComparison,
-   StorageCapacityScoring, StorageNamespaceIndex, StorageVersionHash, StorageVersionMigrator, StrictIPCIDRValidation,
-   StructuredAuthenticationConfigurationEgressSelector, StructuredAuthenticationConfigurationJWKSMetrics,
-   SupplementalGroupsPolicy, SystemdWatchdog, TokenRequestServiceAccountUIDValidation,
-   TopologyManagerPolicyBetaOptions, TopologyManagerPolicyOptions, TranslateStreamCloseWebsocketRequests,
-   UnauthenticatedHTTP2DOSMitigation, UnknownVersionInteroperabilityProxy, UserNamespacesSupport,
-   VolumeAttributesClass, VolumeLimitScaling, WatchCacheInitializationPostStartHook, WatchList, WatchListCompression,
-   WebhookRoundTripLoadBalancing, WindowsGracefulNodeShutdown, WinDSR, WinOverlay]
+# The feature gates that the newest release enables by default. docs/reference/feature-gates.md is generated from this file.
 
 # Each with a class that implements it.
 implemented:
@@ -169,8 +120,10 @@ missing:
      SchedulerPopFromBackoffQ, StaleControllerConsistencyDaemonSet, StaleControllerConsistencyHPA,
      StaleControllerConsistencyJob, StaleControllerConsistencyReplicaSet, StaleControllerConsistencyStatefulSet,
      StorageNamespaceIndex]
-  They belong to klog or kube-proxy, which Kaptan does not use:
-    [ContextualLogging, KubeProxyIPVS, LoggingBetaOptions]
+  They belong to client-go, klog or kube-proxy:
+    [AtomicFIFO, ClientsAllowCARotation, ClientsAllowTLSCacheGC, ContextualLogging, InformerResourceVersion,
+     InOrderInformers, InOrderInformersBatchProcess, KubeProxyIPVS, LoggingBetaOptions, UnlockWhileProcessingFIFO,
+     WatchListClient]
   Nodes run Linux:
     [WindowsGracefulNodeShutdown, WinDSR, WinOverlay]
   SELinux is not supported:

@@ -76,6 +76,7 @@ record ComponentFlags(OptionsBuilder options) {
                     | service-account-(signing-)?key-file=/etc/kubernetes/pki/sa\\.(key|pub)
                     | (server-tls-bootstrap|rotate-(server-)?certificates)=true | (cpu|topology)-manager-policy=none
                     | secrets-encryption=true | fail-swap-on=false | read-only-port=0
+                    | horizontal-pod-autoscaler-sync-period=15s
                     """,
                     Pattern.COMMENTS);
 
@@ -86,7 +87,8 @@ record ComponentFlags(OptionsBuilder options) {
                     v | vmodule | profiling | bind-address | address | leader-elect.* | kube-api-(qps|burst)
                     | listen-metrics-urls | metrics-bind-address | unsafe-no-fsync | conntrack.* | cgroup-(driver|root)
                     | serialize-image-pulls | max-parallel-image-pulls | registry-(pull-)?(qps|burst) | audit-log-maxage
-                    | .*-sync-period | concurrent-.* | event-(qps|burst|record-qps) | node-monitor-period | node-status-update-frequency
+                    | (namespace|deployment-controller|pvclaimbinder|resource-quota|attach-detach-reconcile)-sync-period
+                    | concurrent-.* | event-(qps|burst|record-qps) | node-monitor-period | node-status-update-frequency
                     | (secure-)?port | healthz-(bind-address|port) | logging(-format)? | runtime-request-timeout
                     | protect-kernel-defaults | fail-cgroup-?v1 | audit-log-(format|compress) | housekeeping-interval | etcd-expose-metrics | debug
                     """,

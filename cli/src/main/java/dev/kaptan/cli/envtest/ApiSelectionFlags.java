@@ -5,6 +5,7 @@ import dev.kaptan.api.model.builtin.BetaKind;
 import dev.kaptan.api.model.builtin.BuiltInKinds;
 import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.FixedGates;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.UserException;
 
@@ -15,32 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The flags of kube-apiserver that select its release, features and APIs. */
 public final class ApiSelectionFlags {
-
-    /** The gates of implemented API features that every supported release enables. */
-    private static final Set<String> ALWAYS_ON =
-            Set.of(
-                    """
-                    APIResponseCompression AnyVolumeDataSource AuthorizeNodeWithSelectors
-                    AuthorizeWithSelectors ConsistentListFromCache CRDValidationRatcheting
-                    CustomResourceFieldSelectors DRAAdminAccess DRAPrioritizedList
-                    DRAResourceClaimDeviceStatus DynamicResourceAllocation InPlacePodVerticalScaling
-                    JobBackoffLimitPerIndex JobManagedBy JobPodReplacementPolicy JobSuccessPolicy
-                    LoadBalancerIPMode MatchLabelKeysInPodAffinity MatchLabelKeysInPodTopologySpread
-                    MultiCIDRServiceAllocator NodeInclusionPolicyInPodTopologySpread OpenAPIEnums
-                    PodDeletionCost PodLevelResources PodLifecycleSleepAction
-                    PodObservedGenerationTracking PodSchedulingReadiness
-                    PreferSameTrafficDistribution ProcMountType RecoverVolumeExpansionFailure
-                    RecursiveReadOnlyMounts RelaxedDNSSearchValidation
-                    RelaxedEnvironmentVariableValidation ServiceTrafficDistribution
-                    SidecarContainers SupplementalGroupsPolicy UserNamespacesSupport
-                    ValidatingAdmissionPolicy VolumeAttributesClass WatchList
-                    """
-                            .split("\\s+"));
 
     /** The resources that no version serves while their gate is off. */
     private static final Map<String, FeatureGate> GATED_RESOURCES =
@@ -107,7 +86,8 @@ public final class ApiSelectionFlags {
 
     /** Returns whether {@link #requireDefault} knows the value of a feature gate. */
     public static boolean knowsGate(String name) {
-        return gateNamed(name).isPresent() || ALWAYS_ON.contains(name) || name.equals("AllAlpha");
+        return gateNamed(name).isPresent()
+                || FixedGates.defaultOf(name, KubernetesRelease.DEFAULT).isPresent();
     }
 
     private static Optional<FeatureGate> gateNamed(String name) {
@@ -141,10 +121,10 @@ public final class ApiSelectionFlags {
                 throw new UserException(problem + e.getMessage(), e);
             }
         }
-        if (!knowsGate(name)) {
-            throw new UserException(problem + "Kaptan does not know this gate");
-        }
-        boolean fixed = ALWAYS_ON.contains(name);
+        boolean fixed =
+                FixedGates.defaultOf(name, release)
+                        .orElseThrow(() ->
+                                new UserException(problem + "Kaptan does not know this gate"));
         if (on != fixed) {
             throw new UserException(
                     problem + "it is always %s in Kaptan's %s".formatted(fixed, release));

@@ -156,17 +156,47 @@ class ClusterFileTest {
     void aGateIsRefusedOnlyIfItChangesADefault() throws IOException {
         var gates =
                 "featureGates: {EventedPLEG: %s, WatchListClient: %s, MixedProtocolLBService:"
-                        + " true}\n";
+                    + " %2$s}\n";
 
         assertThat(read(KIND + gates.formatted(false, true), Map.of()).notes())
-                .hasSize(2)
-                .allMatch(note -> note.endsWith("is on by default, or no longer exists"));
+                .singleElement()
+                .asString()
+                .endsWith("Kubernetes 1.37 has no gate MixedProtocolLBService");
         assertThat(problemsOf(KIND + gates.formatted(true, false)))
-                .containsExactly(
-                        "3: featureGates.EventedPLEG is not supported: kaptan up cannot turn"
-                                + " EventedPLEG on",
-                        "3: featureGates.WatchListClient is not supported: kaptan up cannot turn"
-                                + " WatchListClient off");
+                .satisfiesExactly(
+                        problem -> assertThat(problem).contains("EventedPLEG", "always false"),
+                        problem -> assertThat(problem).contains("WatchListClient", "always true"),
+                        problem ->
+                                assertThat(problem)
+                                        .endsWith("cannot turn MixedProtocolLBService off"));
+    }
+
+    @Test
+    void aGateHasTheDefaultOfTheFilesRelease() throws IOException {
+        var file =
+                KIND
+                        + "nodes: [{image: 'kindest/node:v1.%d.0'}]\n"
+                        + "featureGates: {NodeLogQuery: true}\n";
+
+        assertThat(flagsOf(file.formatted(36))).contains("kubernetes-version 1.36");
+        assertThat(problemsOf(file.formatted(35)))
+                .singleElement()
+                .asString()
+                .endsWith("always false in Kaptan's 1.35");
+    }
+
+    @Test
+    void aPeriodIsIgnoredOnlyIfItChangesNoResult() throws IOException {
+        var patch =
+                KIND
+                        + "kubeadmConfigPatches: ['{kind: ClusterConfiguration, controllerManager:"
+                        + " {extraArgs: {%s-sync-period: 5s}}}']\n";
+
+        assertThat(read(patch.formatted("namespace"), Map.of()).notes()).hasSize(1);
+        assertThat(problemsOf(patch.formatted("horizontal-pod-autoscaler")))
+                .singleElement()
+                .asString()
+                .endsWith("Kaptan has no such setting");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.Yaml;
 import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.FixedGates;
 import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks {@code feature-gates.yaml}, and keeps its reference page up to date. */
 class FeatureGatesTest {
@@ -45,8 +47,11 @@ Kubernetes %s enables %d feature gates by default. Kaptan [implements](../../tes
         }
     }
 
+    /** Returns the gates that are implemented or have a reason. */
     static List<String> enabled() {
-        return Json.strings(GATES.required("enabled"));
+        var covered = new ArrayList<>(GATES.required("implemented").propertyNames());
+        GATES.required("missing").forEach(gates -> covered.addAll(Json.strings(gates)));
+        return covered;
     }
 
     static boolean isNamed(FeatureGate gate, String name) {
@@ -55,10 +60,12 @@ Kubernetes %s enables %d feature gates by default. Kaptan [implements](../../tes
 
     @Test
     void everyEnabledGateIsImplementedOrHasAReason() {
-        var covered = new ArrayList<>(GATES.required("implemented").propertyNames());
-        GATES.required("missing").forEach(gates -> covered.addAll(Json.strings(gates)));
-
-        assertThat(covered).containsExactlyInAnyOrderElementsOf(enabled());
+        assertThat(enabled())
+                .doesNotHaveDuplicates()
+                .filteredOn(name ->
+                        Stream.of(FeatureGate.values()).noneMatch(gate -> isNamed(gate, name)))
+                .containsExactlyInAnyOrderElementsOf(
+                        FixedGates.enabledIn(KubernetesRelease.DEFAULT));
     }
 
     @Test

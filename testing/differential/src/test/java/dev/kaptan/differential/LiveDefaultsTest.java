@@ -34,18 +34,6 @@ class LiveDefaultsTest {
     private static final Pattern GATE =
             Pattern.compile("(?m)^kubernetes_feature_enabled\\{name=\"(\\w+)\".* (\\d)$");
 
-    /** The gates of client-go, which upstream's own list leaves out. */
-    private static final Set<String> CLIENT_GATES =
-            Set.of(
-                    "AtomicFIFO",
-                    "ClientsAllowCARotation",
-                    "ClientsAllowTLSCacheGC",
-                    "InOrderInformers",
-                    "InOrderInformersBatchProcess",
-                    "InformerResourceVersion",
-                    "UnlockWhileProcessingFIFO",
-                    "WatchListClient");
-
     private static UpstreamControlPlane upstream;
     private static KaptanControlPlane kaptan;
 
@@ -74,7 +62,6 @@ class LiveDefaultsTest {
                         .results()
                         .filter(gate -> gate.group(2).equals("1"))
                         .map(gate -> gate.group(1))
-                        .filter(name -> !CLIENT_GATES.contains(name))
                         .toList();
 
         assertThat(FeatureGate.values())

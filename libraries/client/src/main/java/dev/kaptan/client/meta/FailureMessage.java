@@ -69,7 +69,7 @@ public final class FailureMessage {
     }
 
     /**
-     * Returns whether one side has rejected the other in the TLS handshake, which no retry mends.
+     * Returns whether one side has rejected the other in the TLS handshake, which no retry fixes.
      */
     public static boolean isUntrusted(KubernetesClientException failure) {
         return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)

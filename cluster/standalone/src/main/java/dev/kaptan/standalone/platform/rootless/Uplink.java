@@ -85,8 +85,18 @@ public record Uplink(Path fetched, Path pidFile) {
             if (!result.succeeded()) {
                 return describe(result.output());
             }
-            var pid = result.output().lines().filter(line -> line.matches("[0-9]+")).findFirst();
-            DurableFiles.write(pidFile, pid.orElseThrow() + "\n");
+            var pid =
+                    result.output()
+                            .lines()
+                            .filter(line -> line.matches("[0-9]+"))
+                            .findFirst()
+                            .orElseThrow();
+            try {
+                DurableFiles.write(pidFile, pid + "\n");
+            } catch (IOException e) {
+                ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly);
+                throw e;
+            }
             return null;
         } finally {
             Files.delete(output);
