@@ -256,7 +256,9 @@ types:
   ObjectFieldSelector:
     atomic: true
     defaults: {apiVersion: v1}
-  FileKeySelector: {atomic: true}
+  FileKeySelector:
+    atomic: true
+    publishedDefaults: {optional: false}
   ResourceFieldSelector:
     atomic: true
     defaults: {divisor: "0"}

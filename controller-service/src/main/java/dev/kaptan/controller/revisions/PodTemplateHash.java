@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Computes the content hash of a Pod template. */
 public final class PodTemplateHash {
@@ -61,15 +62,30 @@ public final class PodTemplateHash {
         return Objects.equals(withoutHash(one), withoutHash(other));
     }
 
+    /** Also drops a default that stored templates may lack, so that it starts no rollout. */
     private static PodTemplateSpec withoutHash(PodTemplateSpec template) {
         var labels = template.getMetadata() == null ? null : template.getMetadata().getLabels();
         Map<String, String> kept = labels == null ? new HashMap<>() : new HashMap<>(labels);
         kept.remove(LABEL);
-        return new PodTemplateSpecBuilder(template)
-                .editOrNewMetadata()
-                .withLabels(kept)
-                .endMetadata()
-                .build();
+        var copy =
+                new PodTemplateSpecBuilder(template)
+                        .editOrNewMetadata()
+                        .withLabels(kept)
+                        .endMetadata()
+                        .build();
+        if (copy.getSpec() != null) {
+            Stream.concat(
+                            copy.getSpec().getInitContainers().stream(),
+                            copy.getSpec().getContainers().stream())
+                    .flatMap(container -> container.getEnv().stream())
+                    .map(variable ->
+                            variable.getValueFrom() == null
+                                    ? null
+                                    : variable.getValueFrom().getFileKeyRef())
+                    .filter(file -> file != null && Boolean.FALSE.equals(file.getOptional()))
+                    .forEach(file -> file.setOptional(null));
+        }
+        return copy;
     }
 
     private static int fnv1a(String text) {

@@ -13,6 +13,7 @@ import dev.kaptan.api.model.release.KubernetesRelease;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -100,6 +101,30 @@ class StoredInvalidObjectsTest {
         server.delete(path);
         server.merge(path, "{\"metadata\": {\"finalizers\": null}}");
         assertThat(server.failure(TestServer.call("GET", path, "")).status().code()).isEqualTo(404);
+    }
+
+    @Test
+    void aPodThatWasStoredWithoutADefaultCanBeUpdated() {
+        var spec =
+                Json.parseObject(
+                        """
+                        {"spec": {"volumes": [{"name": "v", "emptyDir": {}}], "containers": [{"name": "c", "image": "i",
+                          "env": [{"name": "A", "valueFrom": {"fileKeyRef": {"volumeName": "v", "path": "p", "key": "K"}}}]}]}}
+                        """
+                                .getBytes(UTF_8));
+        var path = "/api/v1/namespaces/default/pods";
+        var selector = "/spec/containers/0/env/0/valueFrom/fileKeyRef";
+        spec.withObject("metadata").put("name", "env-file");
+        var created = (ObjectNode) server.post(path, spec.toString());
+        assertThat(created.withObject(selector).remove("optional").toString()).isEqualTo("false");
+        store("env-file", "env-file", created.retain("spec"));
+        assertThat(server.get(path + "/env-file").at(selector).has("optional")).isFalse();
+
+        var updated =
+                server.merge(path + "/env-file", "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
+
+        assertThat(updated.at("/metadata/generation").asInt()).isOne();
+        assertThat(updated.at(selector + "/optional").toString()).isEqualTo("false");
     }
 
     private static void assertRejected(TestServer.Call write, String field) {

@@ -95,6 +95,8 @@ final class GoFields {
                                 .set(
                                         field,
                                         encoding.isPointer() ? NODES.nullNode() : zero(property));
+                    } else if (encoding.isPointer() && defaultsToZero(property)) {
+                        schema.withObjectProperty("x-kaptan-zero").set(field, zero(property));
                     } else if (!encoding.isPointer()
                             && keptWhenEmpty
                                     .valueStream()
@@ -102,6 +104,14 @@ final class GoFields {
                         schema.withArrayProperty("x-kaptan-omitempty").add(field);
                     }
                 });
+    }
+
+    /**
+     * Such a field is also added to a stored object that lacks it, before an update compares it.
+     */
+    private static boolean defaultsToZero(JsonNode property) {
+        return !property.has("x-kaptan-unpublished-default")
+                && property.path("default").equals(NODES.booleanNode(false));
     }
 
     private static JsonNode zero(JsonNode property) {
