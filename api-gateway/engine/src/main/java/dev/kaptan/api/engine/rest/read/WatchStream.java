@@ -29,6 +29,8 @@ final class WatchStream {
     private final ListOptions options;
     private final Duration timeout;
     private ResourceWatchEncoder encoder;
+    private int unflushed;
+    private long nextBatch = System.nanoTime();
 
     WatchStream(
             CacheWatcher cacheWatcher,
@@ -75,23 +77,28 @@ final class WatchStream {
     private void write(@Nullable DeliveredEvent delivery, Sink sink)
             throws IOException, InterruptedException {
         if (delivery != null) {
+            awaitNextBatch();
             send(delivery.event().frame(encoder), sink);
+            unflushed++;
             if (cacheWatcher.idle()) {
                 sink.flush();
-                collectNextBatch(delivery.recipients().getAsInt());
+                long pause =
+                        Math.min(delivery.recipients().getAsInt() * FLUSH_NANOS, MAX_PAUSE_NANOS);
+                nextBatch = System.nanoTime() + (pause < MIN_PAUSE_NANOS ? 0 : pause);
+                if (unflushed > 1) { // More will follow, and need not wake this thread.
+                    awaitNextBatch();
+                }
+                unflushed = 0;
             }
         }
     }
 
     /**
-     * Pauses for about as long as it takes to send an event to all of its watchers. Events that
-     * arrive meanwhile wake no thread and share one flush. With few watchers there is no pause.
+     * Keeps two flushes apart by about the time it takes to send an event to all of its watchers.
+     * Events that arrive meanwhile share one flush. With few watchers there is no pause.
      */
-    private void collectNextBatch(int recipients) throws InterruptedException {
-        long pause = Math.min(recipients * FLUSH_NANOS, MAX_PAUSE_NANOS);
-        if (pause >= MIN_PAUSE_NANOS) {
-            TimeUnit.NANOSECONDS.sleep(pause);
-        }
+    private void awaitNextBatch() throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(nextBatch - System.nanoTime());
     }
 
     private void bookmark(Sink sink) throws IOException {
