@@ -106,13 +106,21 @@ public final class SchedulerCache {
      */
     public synchronized Set<ClusterEvent> podBound(CachedPod pod) {
         @Nullable CachedPod before = placed.get(pod.uid());
-        assumed.remove(pod.uid());
+        boolean wasAssumed = assumed.remove(pod.uid());
         if (before != null && before.equals(pod)) {
             return Set.of();
         }
         remove(pod.uid());
         place(pod);
-        return before == null ? Set.of(ClusterEvent.POD_ASSIGNED) : Set.of();
+        if (before == null) {
+            return Set.of(ClusterEvent.POD_ASSIGNED);
+        }
+        // A resize may free resources, and other labels may satisfy an affinity or end a conflict.
+        return wasAssumed
+                        || (before.demand().equals(pod.demand())
+                                && before.labels().equals(pod.labels()))
+                ? Set.of()
+                : Set.of(ClusterEvent.POD_FREED, ClusterEvent.POD_ASSIGNED);
     }
 
     /** Releases the resources of a deleted or terminated Pod. */

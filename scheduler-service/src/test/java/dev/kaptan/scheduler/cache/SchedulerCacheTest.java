@@ -39,6 +39,18 @@ class SchedulerCacheTest {
     }
 
     @Test
+    void aResizeOrNewLabelsOfABoundPodWakeTheWaitingOnes() {
+        var bound = pod.boundTo("n");
+        var smaller = TestPods.withRequests(bound, 100, 0);
+        cluster.podBound(bound);
+
+        assertThat(cluster.podBound(bound)).isEmpty();
+        assertThat(cluster.podBound(smaller)).contains(ClusterEvent.POD_FREED);
+        assertThat(cluster.podBound(TestPods.labels(smaller, Map.of("a", "b"))))
+                .contains(ClusterEvent.POD_ASSIGNED);
+    }
+
+    @Test
     void theApiCorrectsAWrongAssumption() {
         cluster.putNode(TestNodes.node("n"));
         cluster.putNode(TestNodes.node("m"));
