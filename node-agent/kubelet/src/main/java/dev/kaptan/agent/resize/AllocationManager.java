@@ -79,7 +79,7 @@ public final class AllocationManager {
                 ResizeAdmissionResult.of(
                         PodRequests.of(pod),
                         PodRequests.of(before),
-                        usedByOthers(pod),
+                        usedByOthers(pod, PodRequests.of(before)),
                         allocatable.get());
         return switch (admission) {
             case ResizeAdmissionResult.Accepted() -> {
@@ -143,13 +143,36 @@ public final class AllocationManager {
         store(uid, new PodAllocation(allocated, applied));
     }
 
-    private ComputeResourceAmounts usedByOthers(Pod pod) {
+    /** Includes the growth of those whose resizes come before this Pod's, and fit. */
+    private ComputeResourceAmounts usedByOthers(Pod pod, ComputeResourceAmounts own) {
         var uid = PodAccessors.uid(pod);
-        return pods.get().stream()
-                .filter(other ->
-                        !PodAccessors.uid(other).equals(uid) && !PodAccessors.isTerminal(other))
-                .map(this::allocatedResources)
-                .reduce(ComputeResourceAmounts.NONE, ComputeResourceAmounts::plus);
+        var others =
+                pods.get().stream()
+                        .filter(other ->
+                                !PodAccessors.uid(other).equals(uid)
+                                        && !PodAccessors.isTerminal(other))
+                        .sorted(ResizeOrder.FIRST)
+                        .toList();
+        var used =
+                others.stream()
+                        .map(this::allocatedResources)
+                        .reduce(own, ComputeResourceAmounts::plus);
+        for (var other : others) {
+            if (ResizeOrder.FIRST.compare(other, pod) < 0 && !PodAccessors.isDeleted(other)) {
+                used = withResizeOf(other, used);
+            }
+        }
+        return used.minus(own);
+    }
+
+    private ComputeResourceAmounts withResizeOf(Pod pod, ComputeResourceAmounts used) {
+        var requested = PodRequests.of(pod);
+        var allocated = allocatedResources(pod);
+        var rest = used.minus(allocated);
+        return ResizeAdmissionResult.of(requested, allocated, rest, allocatable.get())
+                        instanceof ResizeAdmissionResult.Accepted
+                ? rest.plus(requested.max(allocated))
+                : used;
     }
 
     /** Returns a container's current resources, or null if they were not recorded. */

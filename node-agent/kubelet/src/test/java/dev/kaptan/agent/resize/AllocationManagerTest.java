@@ -122,6 +122,50 @@ class AllocationManagerTest {
     }
 
     @Test
+    void freeCapacityGoesByPriorityThenByClassThenByAge() {
+        var names = List.of("urgent", "guaranteed", "older", "newer");
+        run(pod("large", 600, 0));
+        names.forEach(name -> run(pod(name, 50, 0)));
+        for (var name : names) {
+            var waiting =
+                    pod(name, 600, 0)
+                            .edit()
+                            .editSpec()
+                            .withPriority(name.equals("urgent") ? 1 : 0)
+                            .endSpec()
+                            .withNewStatus()
+                            .withQosClass(name.equals("guaranteed") ? "Guaranteed" : "Burstable")
+                            .addNewCondition()
+                            .withType("PodResizePending")
+                            .withLastTransitionTime(
+                                    "2027-01-0%dT00:00:00Z".formatted(name.equals("older") ? 1 : 2))
+                            .endCondition()
+                            .endStatus()
+                            .build();
+            assertThat(resize(waiting).reason()).isEqualTo("Deferred");
+        }
+        pods.remove("large");
+
+        for (var next : names) {
+            assertThat(names.reversed())
+                    .filteredOn(name -> pods.containsKey(name) && resize(pods.get(name)).accepted())
+                    .containsExactly(next);
+            pods.remove(next);
+        }
+    }
+
+    @Test
+    void aResizeThatDoesNotFitDelaysNoOther() {
+        run(pod("urgent", 100, 0));
+        run(pod("other", 500, 0));
+        var urgent = pod("urgent", 900, 0);
+        urgent.getSpec().setPriority(1);
+
+        assertThat(resize(urgent).reason()).isEqualTo("Deferred");
+        assertThat(resize(pod("other", 800, 0)).accepted()).isTrue();
+    }
+
+    @Test
     void allocatesCapacityThatAnotherPodFrees() {
         run(pod("a", 500, 500));
         run(pod("b", 400, 400));
