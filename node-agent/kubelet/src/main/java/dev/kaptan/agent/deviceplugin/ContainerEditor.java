@@ -2,12 +2,15 @@ package dev.kaptan.agent.deviceplugin;
 
 import dev.kaptan.agent.cdi.CdiDeviceInjector;
 import dev.kaptan.agent.csi.KubeletDirectory;
+import dev.kaptan.agent.volume.DirectoryModes;
 import dev.kaptan.deviceplugin.api.DevicePlugins.ContainerEdits;
 import dev.kaptan.runtime.ContainerSpec;
 import dev.kaptan.runtime.Device;
 import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.Mount;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,7 +22,7 @@ record ContainerEditor(KubeletDirectory kubelet, CdiDeviceInjector cdi) {
     /** How plugins named CDI devices before the protocol had a field for them. */
     private static final String CDI_ANNOTATION = "cdi.k8s.io/";
 
-    ContainerSpec apply(ContainerSpec spec, ContainerEdits edits) {
+    ContainerSpec apply(ContainerSpec spec, ContainerEdits edits) throws IOException {
         var devices = deviceNodes(spec, edits);
         var names = new ArrayList<String>();
         edits.getCdiDevicesList().forEach(device -> names.add(device.getName()));
@@ -43,7 +46,8 @@ record ContainerEditor(KubeletDirectory kubelet, CdiDeviceInjector cdi) {
                 .toList();
     }
 
-    private List<Mount> mounts(ContainerSpec spec, ContainerEdits edits) {
+    /** As with the kubelet's runtime, a missing path of the host becomes a directory. */
+    private List<Mount> mounts(ContainerSpec spec, ContainerEdits edits) throws IOException {
         var byPath = new LinkedHashMap<String, Mount>();
         for (var mount : edits.getMountsList()) {
             var host = hostPath(mount.getHostPath());
@@ -55,6 +59,12 @@ record ContainerEditor(KubeletDirectory kubelet, CdiDeviceInjector cdi) {
                                     : Mount.readWrite(host, path));
         }
         spec.mounts().forEach(own -> byPath.remove(own.containerPath()));
+        for (var mount : byPath.values()) {
+            var source = Path.of(mount.hostPath());
+            if (Files.notExists(source)) {
+                DirectoryModes.create(source, DirectoryModes.PUBLIC);
+            }
+        }
         return List.copyOf(byPath.values());
     }
 

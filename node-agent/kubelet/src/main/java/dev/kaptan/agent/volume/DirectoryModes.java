@@ -5,14 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Creates directories that containers see, with modes that do not depend on the agent's umask. */
-final class DirectoryModes {
+public final class DirectoryModes {
 
-    static final int PUBLIC = 0755;
+    public static final int PUBLIC = 0755;
 
     private DirectoryModes() {}
 
     /** Creates a directory unless it exists. Missing parents get {@link #PUBLIC}. */
-    static void create(Path directory, int mode) throws IOException {
+    public static void create(Path directory, int mode) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
         }

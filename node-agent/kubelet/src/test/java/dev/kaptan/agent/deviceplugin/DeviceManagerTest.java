@@ -259,6 +259,18 @@ class DeviceManagerTest {
     }
 
     @Test
+    void aMissingMountBecomesADirectory(@TempDir Path host) {
+        var missing = host.resolve("a/b");
+        var edits = ContainerEdits.newBuilder();
+        edits.addMountsBuilder().setHostPath(missing.toString()).setContainerPath("/b");
+        plugin.edits = edits.build();
+
+        assertThat(spec(admitted(1)).mounts())
+                .containsExactly(Mount.readWrite(missing.toString(), "/b"));
+        assertThat(missing).isDirectory();
+    }
+
+    @Test
     void anInvalidResponseFailsOnlyTheContainer() {
         plugin.edits =
                 ContainerEdits.newBuilder()
