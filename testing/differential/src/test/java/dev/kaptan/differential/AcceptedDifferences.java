@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class AcceptedDifferences {
 
     /** Fails if a difference has no stated reason. The message groups equal differences. */
     public static void requireExplained(KubernetesRelease release, Collection<Difference> found) {
+        list(found);
         var groups =
                 unexplained(release, found).stream()
                         .collect(
@@ -93,6 +95,26 @@ public final class AcceptedDifferences {
                                                     + release
                                                     + ":\n",
                                             "")));
+        }
+    }
+
+    /**
+     * Appends all differences, also the accepted ones, to the file of {@code -Dkaptan.differences}.
+     */
+    private static void list(Collection<Difference> found) {
+        var file = System.getProperty("kaptan.differences");
+        if (file != null) {
+            try {
+                Files.write(
+                        Path.of(file),
+                        found.stream()
+                                .map(each -> each.caseName() + "\t" + each.summary())
+                                .toList(),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

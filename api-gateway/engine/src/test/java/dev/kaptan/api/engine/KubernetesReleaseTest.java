@@ -2,12 +2,16 @@ package dev.kaptan.api.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.helpers.KaptanVersion;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.JsonNode;
 
@@ -88,6 +92,39 @@ class KubernetesReleaseTest {
         assertThat(spec.at("/containers/0").propertyNames())
                 .contains("restartPolicy", "volumeMounts")
                 .doesNotContain("lifecycle");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "containers, RestartAllContainers, 'restartPolicyRules[0].action: Unsupported value'",
+        "initContainers, Restart, 'restartPolicyRules: Forbidden'"
+    })
+    void restartsOfAllContainersNeed136UnlessTheyAreStored(
+            String list, String action, String error) {
+        var pod =
+                Json.parseObject(
+                        """
+                        {"metadata": {"name": "p"}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
+                        """
+                                .getBytes(UTF_8));
+        pod.withObject("spec")
+                .withArray(list)
+                .add(
+                        Json.parse(
+                                """
+                                {"name": "r", "image": "i", "restartPolicy": "Always",
+                                 "restartPolicyRules": [{"action": "%s", "exitCodes": {"operator": "In", "values": [1]}}]}
+                                """
+                                        .formatted(action)));
+        recent.post(PODS, pod.toString());
+
+        try (var lowered = new TestServer(KubernetesRelease.V1_35, recent.store)) {
+            pod.withObject("metadata").put("name", "new");
+            assertThat(lowered.failure(TestServer.call("POST", PODS, pod.toString())))
+                    .hasMessageContaining(error);
+            var stored = lowered.merge(PODS + "/p", "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
+            assertThat(Json.text(stored, "metadata", "labels", "a")).isEqualTo("b");
+        }
     }
 
     @Test

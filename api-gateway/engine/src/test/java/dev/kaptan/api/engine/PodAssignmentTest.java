@@ -55,6 +55,23 @@ class PodAssignmentTest {
     }
 
     @Test
+    void aBindingNeedsAValidNodeNameSince137() {
+        var binding = "{\"metadata\": {\"name\": \"p\"}, \"target\": {\"name\": \"In valid!\"}}";
+        try (var older = withNode(KubernetesRelease.V1_36);
+                var newer = withNode(KubernetesRelease.V1_37)) {
+            older.post(PODS, POD.formatted(""));
+            newer.post(PODS, POD.formatted(""));
+
+            older.post(PODS + "/p/binding", binding);
+
+            assertThat(Json.text(older.get(PODS + "/p"), "spec", "nodeName"))
+                    .isEqualTo("In valid!");
+            assertThat(newer.failure(TestServer.call("POST", PODS + "/p/binding", binding)))
+                    .hasMessageContaining("target.name: Invalid value");
+        }
+    }
+
+    @Test
     void aPodThatNamesItsNodeGetsTheTopologyIfTheNodeExists() {
         try (var server = withNode(KubernetesRelease.DEFAULT)) {
             assertThat(server.post(PODS + "?dryRun=All", POD.formatted("n")).at("/metadata/labels"))

@@ -116,6 +116,9 @@ class PodSubresourcesTest {
                         .typed("application/merge-patch+json");
         var failure = cluster.failure(request);
         assertThat(failure.code()).isEqualTo(403);
+        assertThat(failure.status().details().causes())
+                .extracting(cause -> cause.reason())
+                .containsExactly("NodeCapacity");
         assertThat(failure)
                 .hasMessageContaining(
                         "node didn't have enough allocatable resources: cpu, requested: 2500,"

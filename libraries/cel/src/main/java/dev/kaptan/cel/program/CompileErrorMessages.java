@@ -47,6 +47,9 @@ final class CompileErrorMessages {
 
     /** Formats an error with its source line and a caret under its position. */
     static String at(CelSourceLocation place, String message, String expression) {
+        if (expression.isEmpty()) {
+            return "ERROR: <input>:1:0: " + message;
+        }
         String[] lines = expression.split("\n", -1);
         String line = lines[Math.clamp(place.getLine() - 1L, 0, lines.length - 1)];
         int column = Math.max(place.getColumn(), 0);

@@ -5,9 +5,7 @@ import dev.kaptan.api.engine.registry.ServedResources;
 import dev.kaptan.api.engine.registry.StoredObject;
 import dev.kaptan.api.engine.storage.object.MetadataFields;
 import dev.kaptan.api.model.status.ApiException;
-import dev.kaptan.api.model.status.Status;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.api.model.status.Status.Details;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.admission.MutatingAdmissionPlugin;
@@ -16,7 +14,6 @@ import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,25 +83,13 @@ public final class NamespaceLifecycle
     }
 
     private static ApiException terminating(AdmissionAttributes request, String namespace) {
-        Status status =
-                request.forbidden(
-                                "unable to create new content in namespace %s because it is being terminated"
-                                        .formatted(namespace))
-                        .status();
-        var cause =
-                new Cause(
-                        "NamespaceTerminating",
-                        "namespace %s is being terminated".formatted(namespace),
-                        "metadata.namespace");
-        var kind = request.served().kind();
-        var details =
-                new Details(request.name(), kind.group(), kind.plural(), "", List.of(cause), 0);
-        return ApiException.of(
-                new Status(
-                        status.status(),
-                        status.message(),
-                        status.reason(),
-                        details,
-                        status.code()));
+        return request.forbidden(
+                        "unable to create new content in namespace %s because it is being terminated"
+                                .formatted(namespace))
+                .withCause(
+                        new Cause(
+                                "NamespaceTerminating",
+                                "namespace %s is being terminated".formatted(namespace),
+                                "metadata.namespace"));
     }
 }

@@ -7,6 +7,7 @@ import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.quota.EffectivePodResources;
 import dev.kaptan.api.model.quota.ResourceAmounts;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.plugin.admission.AdmissionRequest;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 import dev.kaptan.plugin.admission.ValidatingAdmissionPlugin;
@@ -61,7 +62,9 @@ public final class PodResizeValidator implements ValidatingAdmissionPlugin {
                         desired,
                         ResourceAmounts.of(Json.at(found.object(), "status", "allocatable")));
         if (!excess.isEmpty()) {
-            throw request.forbidden("node didn't have enough allocatable resources: " + excess);
+            throw AdmissionAttributes.of(request)
+                    .forbidden("node didn't have enough allocatable resources: " + excess)
+                    .withCause(new Cause("NodeCapacity", "", ""));
         }
     }
 

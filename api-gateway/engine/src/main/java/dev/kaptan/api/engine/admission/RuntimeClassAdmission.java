@@ -80,13 +80,10 @@ public final class RuntimeClassAdmission
         if (!request.requireObject().path("spec").hasNonNull("runtimeClassName")) {
             return null;
         }
-        if (name.isEmpty()
-                || name.contains("/")) { // Upstream's client does not look up such a name.
-            throw ApiException.unclassified(
-                    name.isEmpty()
-                            ? "resource name may not be empty"
-                            : "invalid resource name \"" + name + "\": [may not contain '/']");
-        }
+        ClientNames.problem(name)
+                .ifPresent(problem -> {
+                    throw ApiException.unclassified(problem);
+                });
         ServedResource classes = registry.current().find("node.k8s.io", "v1", "runtimeclasses");
         StoredObject found = classes == null ? null : classes.read(classes.key("", name));
         if (found == null) {

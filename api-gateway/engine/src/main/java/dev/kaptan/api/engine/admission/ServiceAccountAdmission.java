@@ -111,9 +111,12 @@ public final class ServiceAccountAdmission implements MutatingAdmissionPlugin {
                 return account.object();
             }
             if (attempt == attempts || !pause()) {
+                var why =
+                        ClientNames.problem(name)
+                                .orElse("serviceaccount \"" + name + "\" not found");
                 throw request.forbidden(
-                        "error looking up service account %s/%s: serviceaccount \"%s\" not found"
-                                .formatted(request.namespace(), name, name));
+                        "error looking up service account %s/%s: %s"
+                                .formatted(request.namespace(), name, why));
             }
         }
     }

@@ -16,6 +16,9 @@ public final class SemanticEquality {
     private SemanticEquality() {}
 
     public static boolean isEqual(@Nullable JsonNode one, @Nullable JsonNode other) {
+        if (one instanceof ZeroTime) { // It equals the null of a stored one, but no unset pointer.
+            return other != null && other.isNull();
+        }
         if (one == null || isEmpty(one)) {
             return other == null || isEmpty(other);
         }

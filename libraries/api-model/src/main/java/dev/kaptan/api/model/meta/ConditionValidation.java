@@ -22,7 +22,9 @@ public final class ConditionValidation {
             condition
                     .get("observedGeneration")
                     .requireBetween(0, Long.MAX_VALUE, "must be greater than or equal to zero");
-            condition.get("lastTransitionTime").require();
+            condition
+                    .get("lastTransitionTime")
+                    .requiredIf(!condition.has("lastTransitionTime"), "");
             condition.get("reason").checkRequired(ConditionValidation::reason);
             condition.get("reason").limitLength(MAX_REASON_LENGTH);
             condition.get("message").limitLength(MAX_MESSAGE_LENGTH);

@@ -143,7 +143,7 @@ public final class ObjectMetaValidation {
                         "deletionTimestamp",
                         "deletionGracePeriodSeconds")) {
             Field field = metadata.get(name);
-            if (!field.isEmpty() && !old.get("metadata", name).is(field.text())) {
+            if (!field.isEmpty() && field.differsFrom(old.get("metadata", name))) {
                 field.invalid("field is immutable");
             }
         }

@@ -26,6 +26,17 @@ public final class EmptyFields {
         normalize(object, schema, true);
     }
 
+    /**
+     * Drops the empty maps that decoding has kept for an update of immutable fields, unless this is
+     * one.
+     */
+    public static void dropAccepted(ObjectNode object, @Nullable ObjectNode old, Schema schema) {
+        if (old == null || !old.path("immutable").equals(object.path("immutable"))) {
+            RejectedEmptyFields.inImmutableField(object, schema.definition())
+                    .forEach(field -> object.remove(field.name()));
+        }
+    }
+
     private static void normalize(ObjectNode object, Schema schema, boolean isDecoded) {
         var rejected = RejectedEmptyFields.of(object, schema.definition());
         addUnset(object, schema, isDecoded);

@@ -1,6 +1,7 @@
 package dev.kaptan.api.model.schema;
 
 import dev.kaptan.api.model.json.GoValueNormalizer;
+import dev.kaptan.api.model.json.ZeroTime;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.helpers.time.GoTimestamps;
 
@@ -114,7 +115,7 @@ public final class FieldValueCanonicalizer {
             return value;
         }
         if (type.endsWith("Time") && GoTimestamps.parse(text).toInstant().equals(ZERO_TIME)) {
-            return JsonNodeFactory.instance.nullNode();
+            return ZeroTime.NODE;
         }
         String canonical =
                 switch (type) {

@@ -1,5 +1,7 @@
 package dev.kaptan.api.model.schema;
 
+import dev.kaptan.api.model.json.ZeroTime;
+
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,7 +30,12 @@ final class RejectedEmptyFields {
             case "io.k8s.api.core.v1.PodSpec" -> find(object.path("resources"), "claims");
             case "io.k8s.api.core.v1.PersistentVolumeClaimTemplate",
                     "io.k8s.api.resource.v1.ResourceClaimTemplateSpec" ->
-                    find(object.path("metadata"), "finalizers", "managedFields", "ownerReferences");
+                    find(
+                            object.path("metadata"),
+                            "creationTimestamp",
+                            "finalizers",
+                            "managedFields",
+                            "ownerReferences");
             case "io.k8s.api.resource.v1.ResourceSliceSpec" ->
                     object.hasNonNull("devices") ? find(object, "sharedCounters") : List.of();
             case CRD + "JSONSchemaProps" -> find(object, "dependencies");
@@ -50,6 +57,17 @@ final class RejectedEmptyFields {
                                     "patternProperties",
                                     "x-kubernetes-list-map-keys")
                             : List.of();
+            default -> inImmutableField(object, definition);
+        };
+    }
+
+    /** Only an update rejects these, because an empty map differs from the unset one in storage. */
+    static List<EmptyField> inImmutableField(ObjectNode object, String definition) {
+        return switch (definition) {
+            case "io.k8s.api.core.v1.ConfigMap", "io.k8s.api.core.v1.Secret" ->
+                    object.path("immutable").asBoolean(false)
+                            ? find(object, "data", "binaryData")
+                            : List.of();
             default -> List.of();
         };
     }
@@ -58,7 +76,9 @@ final class RejectedEmptyFields {
         return parent instanceof ObjectNode owner
                 ? Stream.of(names)
                         .filter(name ->
-                                owner.path(name).isContainer() && owner.path(name).isEmpty())
+                                owner.path(name) instanceof ZeroTime
+                                        || owner.path(name).isContainer()
+                                                && owner.path(name).isEmpty())
                         .map(name -> new EmptyField(owner, name, owner.path(name)))
                         .toList()
                 : List.of();

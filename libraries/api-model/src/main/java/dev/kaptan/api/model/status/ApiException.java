@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -217,6 +218,13 @@ public final class ApiException extends RuntimeException {
                         ? subject + " is forbidden: " + explanation
                         : subject + " \"" + name + "\" is forbidden: " + explanation;
         return failure(403, "Forbidden", message, details(group, resource, name));
+    }
+
+    /** Returns this error with one cause in its details. */
+    public ApiException withCause(Cause cause) {
+        var old = Objects.requireNonNull(status.details());
+        var details = Details.of(old.group(), old.kind(), old.name(), List.of(cause));
+        return of(Status.failure(status.code(), status.reason(), status.message(), details));
     }
 
     /**

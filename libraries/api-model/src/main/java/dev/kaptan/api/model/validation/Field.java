@@ -2,6 +2,7 @@ package dev.kaptan.api.model.validation;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.SemanticEquality;
+import dev.kaptan.api.model.json.ZeroTime;
 import dev.kaptan.api.model.names.NameValidation;
 import dev.kaptan.api.model.quantity.Quantity;
 import dev.kaptan.api.model.status.Status.Cause;
@@ -167,7 +168,7 @@ public final class Field {
     }
 
     public boolean isSet() {
-        return !value.isMissingNode() && !value.isNull();
+        return !value.isMissingNode() && (!value.isNull() || value instanceof ZeroTime);
     }
 
     public boolean isObject() {
@@ -176,7 +177,9 @@ public final class Field {
 
     /** Returns whether this is unset, or an empty string, list or map. */
     public boolean isEmpty() {
-        return value.isContainer() ? value.isEmpty() : text().isEmpty();
+        return value.isContainer()
+                ? value.isEmpty()
+                : text().isEmpty() && !(value instanceof ZeroTime);
     }
 
     /** Returns whether a property of this object is set. */

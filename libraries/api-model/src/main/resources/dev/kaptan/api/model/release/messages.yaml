@@ -39,6 +39,7 @@ before 1.37:
 - {kinds: ResourceSlice, replace: '"(\{[a-z, ]+})": must specify exactly one of: `int`.*', with: '$1: exactly one value must be specified'}
 - {replace: 'more than one HPA \(e\.g\. (.*)\)$', with: 'multiple HPAs: $1'}
 - {replace: ' on device \S+(: CEL runtime error: .*?)(\. consider using CEL .*)?$', with: '$1'}
+- {kinds: DeviceClass, replace: '^(spec\.extendedResourceName => Invalid value: "[^"]*"): .*', with: '$1: must be a valid extended resource name'}
 before 1.36:
 - {kinds: 'ResourceClaim|ResourceClaimTemplate|ResourceSlice', replace: '(constraints\[\d+]) => Required value: exactly one of .*', with: '$1.matchAttribute => Required value'}
 - {omit: '=> Invalid value: "": Checked value must be of type '}
@@ -61,6 +62,7 @@ before 1.36:
 - kinds: StorageClass
   replace: '^(parameters|provisioner|reclaimPolicy) => .*: field is immutable$'
   with: '$1 => Forbidden: updates to $1 are forbidden.'
+- {replace: '(\.action => Unsupported value: .*"Restart"), "RestartAllContainers"$', with: '$1'}
 before 1.35:
 - {replace: 'a valid label key( must consist of alphanumeric)', with: 'a qualified name$1'}
 - {replace: '( must be no more than (?:63|253)) bytes$', with: '$1 characters'}
@@ -88,6 +90,7 @@ since 1.35:
     characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation is '[A-Za-z_][A-Za-z0-9_]*')
 - {kinds: &anyPrefix 'DeviceClass|ReplicationController', replace: '^(metadata\.generateName => Invalid value: "[^"]*?([/%])[^"]*"): .*', with: '$1: may not contain ''$2'''}
 - {kinds: *anyPrefix, omit: '^metadata\.generateName => .*: (a lowercase RFC 1123|must be no more than)'}
+- {kinds: ReplicationController, replace: '^(metadata\.name => .*: must be no more than 253) characters$', with: '$1 bytes'}
 since 1.36:
 - {kinds: PriorityLevelConfiguration, replace: '\.type => Unsupported value: "":.*', with: '.type => Required value'}
 - {kinds: RuntimeClass, replace: '^handler => Invalid value: "": a lowercase.*', with: 'handler => Required value'}
@@ -118,6 +121,6 @@ since 1.37:
     "{conditions[{\\"type\\": \\"Approved\\"}], conditions[{\\"type\\": \\"Denied\\"}]}": must specify at most one of:
     `conditions[{"type": "Approved"}]`, `conditions[{"type": "Denied"}]`
 - {kinds: *drivers, replace: '((?:opaque\.driver|results\[\d+]\.driver|^spec\.attacher) => Too long: may not be more than 63) bytes$', with: '$1 characters'}
-- {kinds: 'DeviceClass|ReplicationController', replace: '^(metadata\.name => .*: must be no more than 253) characters$', with: '$1 bytes'}
+- {kinds: DeviceClass, replace: '^(metadata\.name => .*: must be no more than 253) characters$', with: '$1 bytes'}
 - {kinds: RuntimeClass, replace: '^(handler => .*: must be no more than 63) characters$', with: '$1 bytes'}
 - {kinds: *devices, replace: '(firstAvailable\[\d+]\.deviceClassName => .*: must be no more than 253) characters$', with: '$1 bytes'}

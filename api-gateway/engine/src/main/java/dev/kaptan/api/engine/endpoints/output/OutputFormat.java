@@ -57,6 +57,8 @@ public record OutputFormat(
     public static final OutputFormat JSON =
             new OutputFormat(Syntax.JSON, View.OBJECT, IncludeObjectPolicy.METADATA);
 
+    private static final List<String> STATUS_WITHOUT_TABLE =
+            List.of("DeviceTaintRule", "ResourceClaim");
     private static final String STREAM = ";stream=watch";
 
     private static final List<String> OFFERED =
@@ -73,9 +75,9 @@ public record OutputFormat(
      */
     public static OutputFormat negotiate(Kind kind, ApiRequest request) {
         if (kind.isTyped()
-                && kind.kind().equals("ResourceClaim")
+                && STATUS_WITHOUT_TABLE.contains(kind.kind())
                 && request.info().subresource().equals("status")) {
-            return negotiateObject(request); // Upstream has no Table for this subresource.
+            return negotiateObject(request);
         }
         return negotiate(request, format -> kind.isTyped() || !format.objectInProtobuf());
     }

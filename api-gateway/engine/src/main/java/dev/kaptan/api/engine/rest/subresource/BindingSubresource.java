@@ -19,6 +19,7 @@ import dev.kaptan.api.model.decode.ObjectDecoder.DecodedObject;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.release.FeatureGate;
 import dev.kaptan.api.model.release.KubernetesRelease;
+import dev.kaptan.api.model.release.ReleaseMessages;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.validation.Field;
 
@@ -69,14 +70,15 @@ public final class BindingSubresource {
         return ResponseEncoder.tree(201, success(), format, warnings);
     }
 
-    private static void check(String pod, ObjectNode binding) {
+    private void check(String pod, ObjectNode binding) {
         if (!MetadataFields.name(binding).equals(pod)) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
         Field root = Field.of(binding);
         new BindingStrategy().validateCreate(root);
-        if (root.hasErrors()) {
-            throw ApiException.unclassified(ApiException.joined(root.causes()));
+        var causes = ReleaseMessages.causes(release, bindings.kind().kind(), root.causes());
+        if (!causes.isEmpty()) {
+            throw ApiException.unclassified(ApiException.joined(causes));
         }
     }
 

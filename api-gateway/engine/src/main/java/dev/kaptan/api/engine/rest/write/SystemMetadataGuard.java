@@ -57,7 +57,7 @@ final class SystemMetadataGuard {
             JsonNode value = oldMetadata.get(field);
             if (value != null) {
                 metadata.set(field, value.deepCopy());
-            } else if (!field.startsWith("deletion") || metadata.path(field).isNull()) {
+            } else if (!field.startsWith("deletion")) {
                 // A deletion mark that the client added stays, for validation to reject.
                 metadata.remove(field);
             }

@@ -16,8 +16,10 @@ import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameGenerator;
 import dev.kaptan.api.model.release.DisabledFields;
+import dev.kaptan.api.model.release.DisabledValues;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.release.ReleaseMessages;
+import dev.kaptan.api.model.schema.EmptyFields;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
@@ -85,6 +87,8 @@ final class WriteSteps {
             PendingWrite pendingWrite, Function<PendingWrite, ConditionalWriteResult> store) {
         try (WriteSideEffects effects = pendingWrite.effects()) {
             applyDefaults(pendingWrite);
+            EmptyFields.dropAccepted(
+                    pendingWrite.object(), pendingWrite.oldObject(), pendingWrite.kind().schema());
             OwnerReferenceDeduplicator.drop(pendingWrite);
             ManagedFieldsRecorder.update(pendingWrite, release, clock);
             pendingWrite.view().mutate(admission, pendingWrite.admission());
@@ -226,6 +230,9 @@ final class WriteSteps {
         List<Cause> causes =
                 ReleaseMessages.causes(
                         release, builtInName(kind), causes(pendingWrite, object, old));
+        if (causes.isEmpty() && kind.isTyped()) {
+            causes = DisabledValues.causes(release, object, old);
+        }
         if (!causes.isEmpty()) {
             throw pendingWrite.target().invalid(causes);
         }

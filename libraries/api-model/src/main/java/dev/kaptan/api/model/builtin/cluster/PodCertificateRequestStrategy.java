@@ -120,7 +120,7 @@ public final class PodCertificateRequestStrategy extends StatusStrategy {
         }
         boolean hasCertificate =
                 Stream.of("certificateChain", "notBefore", "beginRefreshAt", "notAfter")
-                        .anyMatch(field -> !Json.text(status, field).isEmpty());
+                        .anyMatch(field -> !Field.of(status).get(field).isEmpty());
         return switch (Json.text(status.path("conditions").path(0), "type")) {
             case "Issued" -> null;
             case "" ->

@@ -1,7 +1,7 @@
 package dev.kaptan.api.model.builtin.config;
 
+import dev.kaptan.api.model.decode.EmbeddedJson;
 import dev.kaptan.api.model.json.Json;
-import dev.kaptan.api.model.json.MalformedBodyException;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.x509.KeyPairCheck;
@@ -9,6 +9,7 @@ import dev.kaptan.helpers.x509.KeyPairCheck;
 import org.jspecify.annotations.Nullable;
 
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeType;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.charset.StandardCharsets;
@@ -68,16 +69,12 @@ public final class SecretStrategy implements KindStrategy {
 
     private static void validateDockerConfig(Field config) {
         requireKey(config);
-        if (config.isSet() && !isJson(config.text())) {
-            config.invalid("<secret contents redacted>", "invalid character in JSON");
-        }
-    }
-
-    private static boolean isJson(String base64) {
-        try {
-            return Json.parse(Base64.getDecoder().decode(base64)).isObject();
-        } catch (IllegalArgumentException | MalformedBodyException notJson) {
-            return false;
+        if (config.isSet()) {
+            EmbeddedJson.parse(
+                    Base64.getDecoder().decode(config.text()),
+                    JsonNodeType.OBJECT,
+                    "map[string]interface {}",
+                    error -> config.invalid("<secret contents redacted>", error));
         }
     }
 

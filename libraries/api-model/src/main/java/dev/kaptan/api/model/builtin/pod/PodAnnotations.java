@@ -1,5 +1,8 @@
 package dev.kaptan.api.model.builtin.pod;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kaptan.api.model.decode.EmbeddedJson;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.PathValidation;
 import dev.kaptan.api.model.validation.Field;
@@ -7,6 +10,7 @@ import dev.kaptan.helpers.GoStrings;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.node.JsonNodeType;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -52,10 +56,18 @@ final class PodAnnotations {
                                 || Long.parseLong(value.text())
                                         != (int) Long.parseLong(value.text()),
                         "must be a 32bit integer");
-            } else if (key.equals(TOLERATIONS)) {
-                annotations.invalidIf(
-                        !value.isEmpty() && !value.text().strip().startsWith("["),
-                        TOLERATIONS + " must be a JSON list of tolerations");
+            } else if (key.equals(TOLERATIONS) && !value.isEmpty()) {
+                var tolerations =
+                        EmbeddedJson.parse(
+                                value.text().getBytes(UTF_8),
+                                JsonNodeType.ARRAY,
+                                "[]core.Toleration",
+                                error -> annotations.invalid(key, error));
+                annotations
+                        .get(key)
+                        .with(tolerations)
+                        .items()
+                        .forEach(PodSchedulingValidation::validateToleration);
             } else if (key.equals(POD_SECCOMP) || key.startsWith(SECCOMP)) {
                 validateSeccomp(annotations.get(key));
             } else if (key.startsWith(APP_ARMOR)) {

@@ -11,7 +11,11 @@ import java.util.TreeMap;
 /** Formats values as upstream's error messages print them. */
 public final class ErrorValueFormatter {
 
-    private static final int LAST_PLAIN_EXPONENT = 20;
+    /** The exponents with which Go writes a float in plain form. */
+    private record Plain(int first, int last) {
+        static final Plain IN_TEXT = new Plain(-4, 5);
+        static final Plain IN_JSON = new Plain(-6, 20);
+    }
 
     private ErrorValueFormatter() {}
 
@@ -22,7 +26,7 @@ public final class ErrorValueFormatter {
     public static String format(JsonNode value) {
         return switch (value.getNodeType()) {
             case STRING -> GoStrings.quote(value.asString());
-            case NUMBER -> number(value, -4);
+            case NUMBER -> number(value, Plain.IN_TEXT);
             case BOOLEAN -> value.asString();
             default -> json(value);
         };
@@ -47,7 +51,7 @@ public final class ErrorValueFormatter {
                 out.append(value.isEmpty() ? "[]" : "]");
             }
             case STRING -> string(value.asString(), out);
-            case NUMBER -> out.append(number(value, -6));
+            case NUMBER -> out.append(number(value, Plain.IN_JSON));
             case BOOLEAN -> out.append(value.asString());
             default -> out.append("null");
         }
@@ -80,26 +84,26 @@ public final class ErrorValueFormatter {
         out.append('"');
     }
 
-    private static String number(JsonNode value, int firstPlainExponent) {
+    private static String number(JsonNode value, Plain plain) {
         return GoNumberClassifier.isInteger(value)
                 ? Long.toString(value.longValue())
-                : number(value.doubleValue(), firstPlainExponent);
+                : number(value.doubleValue(), plain);
     }
 
     /**
      * Formats a double in its shortest form, with an exponent if it is very large or very small.
      */
     public static String number(double value) {
-        return number(value, -4);
+        return number(value, Plain.IN_TEXT);
     }
 
-    private static String number(double value, int firstPlainExponent) {
+    private static String number(double value, Plain plain) {
         if (value == 0 || Double.isNaN(value) || Double.isInfinite(value)) {
             return value == 0 ? "0" : Double.toString(value);
         }
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;
-        if (exponent >= firstPlainExponent && exponent <= LAST_PLAIN_EXPONENT) {
+        if (exponent >= plain.first() && exponent <= plain.last()) {
             return exact.toPlainString();
         }
         String mantissa = exact.movePointLeft(exponent).toPlainString();

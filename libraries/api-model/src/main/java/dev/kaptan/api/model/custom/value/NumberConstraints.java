@@ -108,7 +108,7 @@ record NumberConstraints(
         if (order * sign < 0 || exclusive && order == 0) {
             String shown =
                     integer ? Long.toString((long) bound) : ErrorValueFormatter.number(bound);
-            errorLocation.invalid(ErrorValueFormatter.format(value), "should be " + than + shown);
+            errorLocation.invalid(shown(value, integer), "should be " + than + shown);
         }
     }
 
@@ -127,9 +127,15 @@ record NumberConstraints(
                 : !nearlyWhole(value.doubleValue() / factor)) {
             String shown =
                     integer ? Long.toString((long) factor) : ErrorValueFormatter.number(factor);
-            errorLocation.invalid(
-                    ErrorValueFormatter.format(value), "should be a multiple of " + shown);
+            errorLocation.invalid(shown(value, integer), "should be a multiple of " + shown);
         }
+    }
+
+    /** An integer is shown as a float if it was compared as one. */
+    private static String shown(JsonNode value, boolean integer) {
+        return integer
+                ? ErrorValueFormatter.format(value)
+                : ErrorValueFormatter.number(value.doubleValue());
     }
 
     private static boolean nearlyWhole(double quotient) {
