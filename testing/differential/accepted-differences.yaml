@@ -10,10 +10,11 @@
 - area: Scheduler and controllers
   difference: The scheduler's message for a Pod without ResourceClaims does not say `no new claims to deallocate`, and always has the result of preemption.
   reason: An artifact of upstream's plugins. Its DRA plugin adds that text to every such Pod, or its internal error `not found` if another plugin rejected the Pod first. Following it would need the order in which those plugins share their state.
+  releases: ["1.34", "1.35", "1.36"]
   cases: ^scenario
   values: 'PodScheduled\.message: upstream (.*\. )(no new claims to deallocate, (.*), Kaptan \1\3|not found", Kaptan \1preemption: .*)$'
 - area: Scheduler and controllers
-  difference: With `--kubernetes-version 1.34`, the controller manager's `managedFields` of a Deployment or ReplicaSet list `status.terminatingReplicas`, although the field is dropped.
+  difference: The controller manager's `managedFields` of a Deployment or ReplicaSet list `status.terminatingReplicas`, although the field is dropped.
   reason: Version skew. The controllers are those of the newest release, and write the field (KEP-3973, on by default since 1.35).
   releases: ["1.34"]
   cases: ^scenario
@@ -36,15 +37,21 @@
   cases: '^generated .*("0\d+\.\d+\.\d+\.\d+"|\.01"|"::ffff:)'
   values: '^code: upstream 20\d, Kaptan 422|^warnings.*non-standard IP'
 - area: API requests
-  difference: The time `0001-01-01T00:00:00Z` equals an absent one.
-  reason: A Go artifact. Upstream stores and sends it as null, but the decoded value has a time zone, so some comparisons tell it from Go's zero value.
-  cases: '^generated .*="0001-01-01T00:00:00(\.0+)?Z"$'
-  values: .
+  difference: A taint's or a PersistentVolume's time of `0001-01-01T00:00:00Z` is replaced with the current one.
+  reason: A Go artifact. Upstream stores null, which its own controllers do not expect.
+  cases: '^generated .*="0001-01-01T00:00:00Z"$'
+  values: '(timeAdded|lastPhaseTransitionTime): upstream null'
 - area: API requests
-  difference: An update from an absent list, map or `caBundle` to an empty one is no change. It does not increment the generation of a NetworkPolicy or webhook configuration, and an immutable ConfigMap or a StorageClass accepts it. An empty `allocatable` of a Node is defaulted at once.
+  difference: An update may add empty `parameters` to a StorageClass.
+  reason: Version skew. Kubernetes 1.36 accepts that.
+  releases: ["1.34", "1.35"]
+  cases: '^generated StorageClass/\w+ \w+ /parameters=\{\}$'
+  values: '^code: upstream 422'
+- area: API requests
+  difference: An update from an absent list, map or `caBundle` to an empty one is no change. It does not increment the generation of a NetworkPolicy or webhook configuration. An empty `allocatable` of a Node is defaulted at once.
   reason: A Go artifact. Upstream stores no empty value, but in these places tells a nil map or slice from an empty one. Following it would need a second form of every decoded object.
-  cases: '^generated (ConfigMap/immutable update /binaryData=\{\}|StorageClass/\w+ (update|table) /parameters=\{\}|NetworkPolicy/\w+ update .*(/matchLabels=\{\}|=\[\])|\w+WebhookConfiguration/\w+ update .*(/caBundle=""|=\[\])|Node/\w+ status /status/allocatable=\{\})$'
-  values: '^code: upstream 422 \[causes\.(binaryData|parameters)\], Kaptan 200|^object\.metadata\.(generation: upstream 2, Kaptan 1|managedFields.*f:allocatable)'
+  cases: '^generated (NetworkPolicy/\w+ update .*(/matchLabels=\{\}|=\[\])|\w+WebhookConfiguration/\w+ update .*(/caBundle=""|=\[\])|Node/\w+ status /status/allocatable=\{\})$'
+  values: '^object\.metadata\.(generation: upstream 2, Kaptan 1|managedFields.*f:allocatable)'
 - area: API requests
   difference: "`managedFields` lacks the annotation that repeats `currentCPUUtilizationPercentage` of an `autoscaling/v1` HorizontalPodAutoscaler, which the request does not store."
   reason: A Go artifact. Upstream records owners on a copy that has been through its internal types, which Kaptan does not have.
@@ -86,23 +93,29 @@
   cases: '^generated EndpointSlice/.*"FQDN"'
   values: '^warnings.*non-standard IP'
 - area: API requests
-  difference: "`fileKeyRef.optional` is not defaulted to `false`."
-  reason: Stored objects get no defaults when they are read. A stored Deployment would then never equal its ReplicaSets, and a stored Pod could not be updated.
-  releases: ["1.35", "1.36", "1.37"]
-  cases: '^generated .*/(fileKeyRef|env|valueFrom)'
-  values: 'fileKeyRef\.optional: upstream false|^code: upstream 200, Kaptan 422 \[causes\.spec]|managedFields'
-- area: API requests
-  difference: The status of a DeviceTaintRule can be shown as a Table, and no field manager owns a defaulted `timeAdded`.
-  reason: An artifact of upstream, whose status endpoint of that kind has no table converter, and which reads the clock while it decodes.
+  difference: No field manager owns the defaulted `timeAdded` of a DeviceTaintRule.
+  reason: An artifact of upstream, which reads the clock while it decodes.
   releases: ["1.37"]
   cases: ^generated DeviceTaintRule/
-  values: 'upstream 406|f:timeAdded'
+  values: f:timeAdded
 - area: Error messages
   difference: The error for an allocated device's pool names the invalid segment only if there is no other.
   reason: An artifact of upstream, which words this rule differently for that one field.
   releases: ["1.37"]
   cases: '^generated ResourceClaim/.*/pool='
   values: '^causes\.\S+pool: upstream .*segment \d'
+- area: Error messages
+  difference: Errors about a device's `shareID` or `requestPolicy` are those of 1.37.
+  reason: Version skew. They name other fields, or show the error of a Go library.
+  releases: ["1.36"]
+  cases: '^generated Resource(Claim|Slice)/.*/(shareID=|requestPolicy/)'
+  values: '^causes\.\S+shareID: |^code: upstream 422 .*, Kaptan 422'
+- area: API requests
+  difference: A claim's `tolerations` and `distinctAttribute` are validated, and so is each restart rule of a sidecar.
+  reason: Version skew. Kubernetes 1.35 does not enable them, and stores the first two unchecked.
+  releases: ["1.35"]
+  cases: '^generated (ResourceClaim.*/(tolerations|distinctAttribute)|Pod/.*/initContainers/./restartPolicyRules)'
+  values: '^code: .*Kaptan 422'
 - area: Custom resources
   difference: A MAC address needs no separators, and the schema of `metadata` may not have `example` or `externalDocs`.
   reason: Version skew. Later releases do so, and schemas are checked without the release.
@@ -136,10 +149,10 @@
   cases: ^crd definition
   values: '^\S+: upstream .*(\{\\"ID\\":|selfType\d|struct field JSONSchemaProps\.spec|: \.a in body|value is too long).*, Kaptan "'
 - area: Error messages
-  difference: Malformed JSON in a Docker configuration or in the tolerations annotation, a ServiceAccount name with a slash, an apply to an object that has a list item without its key, and a CEL syntax error at the end of an expression get other details.
+  difference: An apply to an object that has a list item without its key gets other details.
   reason: A library limit. Upstream passes on the errors of its Go libraries.
   cases: ^generated
-  values: '^\S+: upstream .*(looking for beginning of value|failed to create (manager for existing fields|typed live object)|cannot unmarshal array into Go value of type map|may not contain ''/''\]|mismatched input ''<EOF>'').*, Kaptan "'
+  values: '^\S+: upstream .*failed to create (manager for existing fields|typed live object).*, Kaptan "'
 - area: API requests
   difference: "`seLinuxChangePolicy: MountOption` is accepted, and the effect `None` of a device toleration is listed as supported, in every release."
   reason: Version skew. Kubernetes 1.34 does not enable them (KEP-1710, KEP-5055).
@@ -157,35 +170,53 @@
   cases: ^generated Pod/projections
   values: 'managedFields.*\.f:downwardAPI\.f:items: '
 - area: Nodes
-  difference: A resize has the Events `ResizeStarted`, `ResizeDeferred` and `ResizeInfeasible`, and its Events name the Pod's generation, also with `--kubernetes-version 1.34`.
+  difference: A resize has the Events `ResizeStarted`, `ResizeDeferred` and `ResizeInfeasible`, and its Events name the Pod's generation.
   reason: Version skew. The agent records the Events of the newest release (KEP-1287).
+  releases: ["1.34"]
   cases: ^node
   values: '^events\.pod\.Resize(Started|Infeasible): upstream <absent>|^events\.pod: upstream (<absent>|ResizeCompleted), Kaptan ResizeInfeasible( ResizeStarted ResizeCompleted)?$|^events\.pod: upstream (?<a>.*)ResizeCompleted(?<b>.*), Kaptan (\k<a>ResizeStarted ResizeCompleted\k<b>|\k<a>ResizeStarted\k<b> ResizeCompleted)$|^events\.pod\.ResizeCompleted: upstream (.* \| )?(?<sizes>Pod resize completed: [^|]*)\}( \| .*)?, Kaptan .*\k<sizes>,"generation":\d+\}'
 - area: Nodes
+  difference: "`PodReadyToStartContainers`, the Event `Pulled` and the error for a missing port are those of 1.37."
+  reason: Version skew. The agent reports as the newest release does.
+  releases: ["1.34", "1.35", "1.36"]
+  cases: ^node
+  values: '^condition\.PodReadyToStartContainers: upstream False, Kaptan (True|False PodSandboxNotReady)|\.Pulled: upstream .*machine.*, Kaptan .*machine and can be accessed by the pod|upstream .*strconv.*, Kaptan .*port \S+ not found'
+- area: Nodes
+  difference: A container's restart does not wait for the last sidecar, and an init container in a new sandbox has a `lastState`.
+  reason: Version skew. The kubelet 1.37 does so.
+  releases: ["1.34", "1.35", "1.36"]
+  cases: '^node lifecycle: (a restart waits for the last sidecar.*step 3|init containers run again.*step 3)'
+  values: '^(c\.|condition\.\w*Ready|i\.lastState)'
+- area: Nodes
   difference: A new Pod with resources never gets a `ResizeCompleted` Event without a resize.
   reason: An artifact of the kubelet 1.34, which takes a container that it has just started for one that is being resized.
+  releases: ["1.34"]
   cases: ^node .*, step \d \(pod\)
   values: '^events\.pod(\.ResizeCompleted)?: upstream (ResizeCompleted|Pod resize completed.*), Kaptan <absent>$'
 - area: Nodes
-  difference: The Events `Created` and `Started` do not name the container, and probes and hooks name 1.37 in their `User-Agent`. With `--kubernetes-version 1.34`, they are those of 1.34.
-  reason: Version skew. The Events changed in 1.35, so that those of a Pod's containers aggregate.
-  cases: '^node .* on (embedded|docker), step'
-  values: '\.(Created|Started): upstream (Created container:|Started container) \w+, Kaptan Container (created|started)$|\.request: upstream (?<a>.*kube-\w+/1\.)34(?<b>.*), Kaptan \k<a>37\k<b>$'
-- area: Nodes
-  difference: A resize beyond the node's allocatable resources is rejected with 403. With `--kubernetes-version` 1.34 or 1.35, the Pod gets the condition `PodResizePending` instead.
-  reason: Version skew. The admission plugin `PodResizeValidator` is new in 1.36 (KEP-1287).
-  cases: '^node lifecycle: an infeasible resize .* on (embedded|docker), step'
-  values: '^refusal: upstream <absent>, Kaptan 403$|^condition\.PodResizePending: upstream True Infeasible|^events\.pod.*Infeasible'
-- area: Nodes
-  difference: After the loss of a sandbox, every running init container or sidecar keeps its restart count. The kubelet resets it to 0 for all but the first, and briefly shows them as `ContainerStatusUnknown`.
-  reason: An artifact of the kubelet, which removes those containers with their logs, from which it recovers the count.
+  difference: After the loss of a sandbox, every running init container or sidecar keeps its restart count. The kubelet resets it for all but the first.
+  reason: Version skew. The kubelet 1.36 keeps it too.
+  releases: ["1.34", "1.35"]
   cases: '^node generated: .*type=(init|sidecar).* other=sidecar.* step=sandbox'
   values: '^c\.(history|lastState): |^c\.state: upstream (.*) #0(.*), Kaptan \2 #1\3$'
 - area: Nodes
-  difference: In a Pod that never restarts, an init container that its own restart policy has restarted is shown as running. The kubelet 1.34 keeps its first exit in the status.
+  difference: In a Pod that never restarts, an init container that its own restart policy has restarted is shown as running. The kubelet keeps its first exit.
   reason: Version skew. That kubelet refuses the change of the status as illegal, which 1.35 no longer does (KEP-5307, alpha in 1.34).
+  releases: ["1.34"]
   cases: '^node generated: policy=Never type=init ownPolicy=(rule|OnFailure)'
   values: '^c\.state: upstream terminated Error 1 #\d, Kaptan running|^c\.lastState: upstream <absent>'
+- area: Nodes
+  difference: A deleted Pod's last status keeps the exit before the final one in `lastState`.
+  reason: An artifact of the kubelet, which repeats the final exit there after it has removed the container.
+  releases: ["1.36", "1.37"]
+  cases: '^node generated: .*postStart-fails-twice.*\(delete\)'
+  values: '^c\.history: upstream .*#2 Error 1, #1 Error 1, Kaptan'
+- area: Nodes
+  difference: A Pod in a new sandbox is `Pending` again even if its sidecar has a `postStart` hook.
+  reason: Timing. The kubelet writes no status until that sidecar has started.
+  releases: ["1.37"]
+  cases: '^node generated: type=sidecar .*hook=postStart .*\(kill sandbox\)'
+  values: '^history\.phase: upstream Pending Running, Kaptan Pending Running Pending Running$'
 - area: Nodes
   difference: 'On Docker, a Pod with `supplementalGroupsPolicy: Strict` is rejected.'
   reason: A limit of the engine, which always adds the user's groups from the image. The kubelet rejects the Pod on such an engine too.

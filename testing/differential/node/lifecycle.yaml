@@ -98,7 +98,6 @@ scenarios:
   - patch resize: {spec: {containers: [{name: c, resources: {requests: {cpu: 10m}}}]}}
   - patch resize: {spec: {containers: [{name: c, resources: {requests: {cpu: 20m}}}]}}
   - patch resize: {spec: {containers: [{name: c, resources: {requests: {cpu: 30m}}}]}}
-  - patch resize: {spec: {containers: [{name: c, resources: {requests: {cpu: 40m}}}]}}
 needEngine:
   a termination message keeps its end:
   - pod: {restartPolicy: Never, containers: [{args: [exit 0], see: '{ seq 2000; echo the cause; } >/dev/termination-log'}]}

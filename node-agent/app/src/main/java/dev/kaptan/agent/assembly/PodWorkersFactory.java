@@ -89,6 +89,7 @@ record PodWorkersFactory(
                                 properties.syncFrequency(),
                                 properties.addresses(),
                                 context.clock(),
+                                base.timers,
                                 PodWorkerContext.unlimited()),
                         base.threads);
         probeResults.setWorkers(workers);

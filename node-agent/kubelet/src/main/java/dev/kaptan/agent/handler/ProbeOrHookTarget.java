@@ -47,15 +47,6 @@ public record ProbeOrHookTarget(
                 .filter(declared -> name.equals(declared.getName()))
                 .map(ContainerPort::getContainerPort)
                 .findFirst()
-                .orElseGet(() -> parse(name));
-    }
-
-    private static int parse(String name) {
-        try {
-            return Integer.parseInt(name);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    "strconv.Atoi: parsing \"" + name + "\": invalid syntax", e);
-        }
+                .orElseThrow(() -> new IllegalArgumentException("port \"" + name + "\" not found"));
     }
 }

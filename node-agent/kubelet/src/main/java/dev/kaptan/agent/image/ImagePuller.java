@@ -90,9 +90,7 @@ public final class ImagePuller {
         var present = policy.equals("Always") ? null : runtime.image(name.text());
         if (present != null && records.allows(present, () -> secrets.credentials(pod, name))) {
             ownership.recordUse(name, present);
-            events.accept(
-                    "Pulled",
-                    "Container image \"%s\" already present on machine".formatted(name.text()));
+            events.accept("Pulled", alreadyPresent(name.text()));
             return present;
         }
         if (policy.equals("Never")) {
@@ -247,5 +245,11 @@ public final class ImagePuller {
         return took.toMillis() < 1000
                 ? took.toMillis() + "ms"
                 : "%.3fs".formatted(took.toMillis() / 1000.0);
+    }
+
+    /** Returns the message of the event for an image that needs no pull. */
+    public static String alreadyPresent(String reference) {
+        return "Container image \"%s\" already present on machine and can be accessed by the pod"
+                .formatted(reference);
     }
 }

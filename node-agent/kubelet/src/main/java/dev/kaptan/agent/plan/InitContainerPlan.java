@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The init containers and sidecars that should run now. They run in order, each after its
@@ -25,24 +24,13 @@ record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolea
      */
     static InitContainerPlan of(PodSnapshot view, @Nullable String sandbox) {
         var inits = PodContainer.initContainers(view.pod());
-        var mains =
+        boolean initialized =
                 PodContainer.mainContainers(view.pod()).stream()
-                        .map(main -> view.latest(main.name(), sandbox))
-                        .filter(Objects::nonNull)
-                        .toList();
-        if (mains.isEmpty()) {
-            return inOrder(view, inits, sandbox);
-        }
-        // As upstream, if no main container runs, their restart waits for a last sidecar.
-        boolean waits =
-                !inits.isEmpty()
-                        && isSidecar(inits.getLast())
-                        && !started(
-                                inits.getLast(), view.latest(inits.getLast().name(), sandbox), view)
-                        && mains.stream().noneMatch(ObservedPod::isRunning)
-                        && PodActionPlanner.hasWork(view);
-        return new InitContainerPlan(
-                inits.stream().filter(InitContainerPlan::isSidecar).toList(), !waits, false);
+                        .anyMatch(main -> view.latest(main.name(), sandbox) != null);
+        return initialized
+                ? new InitContainerPlan(
+                        inits.stream().filter(InitContainerPlan::isSidecar).toList(), true, false)
+                : inOrder(view, inits, sandbox);
     }
 
     private static InitContainerPlan inOrder(
@@ -60,7 +48,7 @@ record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolea
                 if (i >= reached && !started(init, latest, view)) {
                     return new InitContainerPlan(sidecars, false, false);
                 }
-            } else if (i >= reached && !succeeded(latest)) {
+            } else if (i >= reached && !ObservedPod.succeeded(latest)) {
                 return failedPermanently(init, latest)
                         ? new InitContainerPlan(List.of(), false, true)
                         : new InitContainerPlan(plus(sidecars, init), false, false);
@@ -78,11 +66,6 @@ record InitContainerPlan(List<PodContainer> desired, boolean initialized, boolea
         return ObservedPod.isRunning(latest)
                 && (sidecar.spec().getStartupProbe() == null
                         || view.health(latest).startup() == ProbeResults.ProbeResult.SUCCESS);
-    }
-
-    private static boolean succeeded(@Nullable Container latest) {
-        var exit = ObservedPod.exit(latest);
-        return exit != null && exit.exitCode() == 0;
     }
 
     private static boolean failedPermanently(PodContainer init, @Nullable Container latest) {

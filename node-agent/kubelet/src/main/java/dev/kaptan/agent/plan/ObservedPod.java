@@ -70,6 +70,10 @@ public record ObservedPod(List<Sandbox> sandboxes, List<Container> containers) {
         return sandboxes.isEmpty() && containers.isEmpty();
     }
 
+    public static boolean succeeded(@Nullable Container container) {
+        return exit(container) instanceof ContainerState.Exited exit && exit.exitCode() == 0;
+    }
+
     public static boolean isRunning(@Nullable Container container) {
         return container != null && container.state() instanceof ContainerState.Running;
     }

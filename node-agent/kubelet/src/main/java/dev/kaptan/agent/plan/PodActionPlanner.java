@@ -74,7 +74,7 @@ public final class PodActionPlanner {
     }
 
     /** Returns whether a main container still needs to run. Only then is a new sandbox created. */
-    static boolean hasWork(PodSnapshot view) {
+    private static boolean hasWork(PodSnapshot view) {
         return PodContainer.mainContainers(view.pod()).stream()
                 .anyMatch(main ->
                         !(ContainerDecision.of(main, view, null)

@@ -8,6 +8,7 @@ import dev.kaptan.agent.device.DraApi;
 import dev.kaptan.agent.device.ResourceClaimValidator;
 import dev.kaptan.agent.image.ImageName;
 import dev.kaptan.agent.image.ImagePullException;
+import dev.kaptan.agent.image.ImagePuller;
 import dev.kaptan.agent.reference.PodAddresses;
 import dev.kaptan.agent.spec.PodAccessors;
 import dev.kaptan.agent.spec.PodContainer;
@@ -110,8 +111,7 @@ public final class SimulatedPodHost implements PodHost {
             throw ImagePullException.of("ErrImagePull", failure);
         }
         var image = runtime.pullImage(reference, null);
-        events.accept(
-                "Pulled", "Container image \"%s\" already present on machine".formatted(reference));
+        events.accept("Pulled", ImagePuller.alreadyPresent(reference));
         return new Image(
                 image.id(), image.tags(), image.digests(), image.sizeBytes(), IMAGE_USER, null);
     }

@@ -93,6 +93,7 @@ record SimulatedPodWorkersFactory(
                                 Duration.ZERO,
                                 addresses,
                                 context.clock(),
+                                context.timers(),
                                 context.syncPermits()),
                         threads);
         cache.onChange(workers::wake);

@@ -66,7 +66,8 @@ final class ContainerStatusGenerator {
                     .withRestartCount(latest.attempt())
                     .withUser(user(latest.user()));
         }
-        if (container.role() != ContainerRole.EPHEMERAL) { addResources(status, container, latest);
+        if (container.role() != ContainerRole.EPHEMERAL) {
+            addResources(status, container, latest);
         }
         return status.build();
     }
@@ -113,8 +114,12 @@ final class ContainerStatusGenerator {
         boolean isInit =
                 container.role() == ContainerRole.INIT || container.role() == ContainerRole.SIDECAR;
         return ended.stream()
-                // The kubelet removes the init containers of a sandbox that it replaces.
-                .filter(run -> !isInit || run.sandboxId().equals(instances.getFirst().sandboxId()))
+                // The kubelet forgets a replaced sandbox's init containers, unless they completed.
+                .filter(run ->
+                        !isInit
+                                || run.sandboxId().equals(instances.getFirst().sandboxId())
+                                || container.role() == ContainerRole.INIT
+                                        && ObservedPod.succeeded(run))
                 .filter(run -> ObservedPod.exit(run) != null)
                 .findFirst()
                 .map(states::terminatedState)
@@ -133,8 +138,7 @@ final class ContainerStatusGenerator {
             return false;
         }
         if (container.role() == ContainerRole.INIT) {
-            var exit = ObservedPod.exit(latest);
-            return exit != null && exit.exitCode() == 0 && !input.view().restartsWithAll(latest);
+            return ObservedPod.succeeded(latest) && !input.view().restartsWithAll(latest);
         }
         if (!started(container, latest)) {
             return false;

@@ -115,9 +115,16 @@ final class PodConditionGenerator {
 
     private PodCondition readyToStart() {
         var sandbox = input.view().observed().latestSandbox();
-        return sandbox != null && hasNetwork(sandbox)
-                ? met("PodReadyToStartContainers")
-                : condition("PodReadyToStartContainers", "False", null, null);
+        if (input.createdSandbox() || (sandbox != null && hasNetwork(sandbox))) {
+            return met("PodReadyToStartContainers");
+        }
+        var why =
+                sandbox == null
+                        ? "no pod sandbox exists"
+                        : sandbox.running()
+                                ? "pod sandbox has no IP address"
+                                : "pod sandbox is not ready";
+        return unmet("PodReadyToStartContainers", "PodSandboxNotReady", why);
     }
 
     private boolean hasNetwork(Sandbox sandbox) {

@@ -19,6 +19,7 @@ import java.util.Map;
  * @param hostIps the node's address in each IP family, the primary one first
  * @param runtimeName the scheme of container IDs
  * @param firstSeen when this agent began to watch the Pod
+ * @param createdSandbox whether the plan has created its sandbox since the view was taken
  */
 public record PodStatusInput(
         PodSnapshot view,
@@ -26,7 +27,8 @@ public record PodStatusInput(
         Map<String, String> messages,
         List<String> hostIps,
         String runtimeName,
-        Instant firstSeen) {
+        Instant firstSeen,
+        boolean createdSandbox) {
 
     public PodStatusInput {
         messages = Map.copyOf(messages);
@@ -39,7 +41,16 @@ public record PodStatusInput(
             Map<String, String> messages,
             List<String> hostIps,
             String runtimeName) {
-        this(view, plan, messages, hostIps, runtimeName, Instant.MIN);
+        this(view, plan, messages, hostIps, runtimeName, Instant.MIN, false);
+    }
+
+    public PodStatusInput with(PodSnapshot other) {
+        return new PodStatusInput(
+                other, plan, messages, hostIps, runtimeName, firstSeen, createdSandbox);
+    }
+
+    public PodStatusInput withCreatedSandbox() {
+        return new PodStatusInput(view, plan, messages, hostIps, runtimeName, firstSeen, true);
     }
 
     PodPlan.@Nullable BackedOffContainer backedOff(String container) {

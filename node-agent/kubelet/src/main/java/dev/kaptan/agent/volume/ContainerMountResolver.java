@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -217,7 +218,7 @@ public final class ContainerMountResolver {
 
     /** Returns whether a path is missing, and not because one of its parents is a file. */
     private static boolean isAbsent(Path path) {
-        return Files.notExists(path)
+        return Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
                 && Stream.iterate(path, Objects::nonNull, Path::getParent)
                         .noneMatch(Files::isRegularFile);
     }

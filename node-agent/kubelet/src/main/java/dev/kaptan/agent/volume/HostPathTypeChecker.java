@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * Checks a {@code hostPath} volume against its type, and creates the path if the type allows it.
@@ -17,9 +18,24 @@ final class HostPathTypeChecker {
     private static final int FILE_MODE = 0644;
 
     private static final int TYPE_BITS = 0170000;
+    private static final int DIRECTORY = 0040000;
+    private static final int FILE = 0100000;
     private static final int SOCKET = 0140000;
     private static final int CHARACTER_DEVICE = 0020000;
     private static final int BLOCK_DEVICE = 0060000;
+
+    private static final Map<Integer, String> TYPE_NAMES =
+            Map.of(
+                    DIRECTORY,
+                    "Directory",
+                    FILE,
+                    "File",
+                    SOCKET,
+                    "Socket",
+                    CHARACTER_DEVICE,
+                    "CharDevice",
+                    BLOCK_DEVICE,
+                    "BlockDevice");
 
     private HostPathTypeChecker() {}
 
@@ -90,10 +106,20 @@ final class HostPathTypeChecker {
         return mode & TYPE_BITS;
     }
 
-    private static void require(boolean met, Path path, String what) {
-        if (!met) {
-            throw PodConfigException.of(
-                    "hostPath type check failed: %s is not %s".formatted(path, what));
+    private static void require(boolean met, Path path, String what) throws IOException {
+        if (met) {
+            return;
         }
+        var actual = TYPE_NAMES.get(kind(path));
+        throw PodConfigException.of(
+                actual == null
+                        ? "hostPath type check failed, %s is not %s, unable to determine its type: path \"%s\" %s"
+                                .formatted(
+                                        path,
+                                        what,
+                                        path,
+                                        Files.exists(path) ? "is a pipe" : "does not exist")
+                        : "hostPath type check failed: %s is not %s, it's a %s"
+                                .formatted(path, what, actual));
     }
 }

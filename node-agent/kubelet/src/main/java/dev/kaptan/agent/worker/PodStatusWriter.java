@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -21,6 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class PodStatusWriter {
     private static final Logger LOG = LoggerFactory.getLogger(PodStatusWriter.class);
+    private static final Duration PROGRESS_DELAY = Duration.ofSeconds(1);
 
     private final PodWorkerContext context;
 
@@ -31,7 +34,7 @@ final class PodStatusWriter {
     private final AtomicReference<@Nullable Pod> written = new AtomicReference<>();
 
     /** What the last status was generated from, while the worker executes the plan; or null. */
-    private @Nullable PodStatusInput executing;
+    private volatile @Nullable PodStatusInput executing;
 
     PodStatusWriter(PodWorkerContext context) {
         this.context = context;
@@ -61,7 +64,7 @@ final class PodStatusWriter {
         return result != null;
     }
 
-    /** Runs an action of the worker, during which {@link #writeProbeResults} has an effect. */
+    /** Runs an action of the worker, during which {@link #writeProgress} has an effect. */
     void whileExecuting(PodStatusInput input, Runnable action) {
         setExecuting(input);
         try {
@@ -80,39 +83,48 @@ final class PodStatusWriter {
         }
     }
 
-    /** Writes the current probe results, unless the worker is free to do that itself. */
-    void writeProbeResults() {
+    /**
+     * Reports a new sandbox if pulls or hooks delay the next sync. A quick start needs no write.
+     */
+    void writeProgressLater(Executor threads) {
+        context.timers()
+                .after(
+                        PROGRESS_DELAY,
+                        () -> {
+                            if (executing != null) {
+                                threads.execute(this::writeProgress);
+                            }
+                        });
+    }
+
+    /**
+     * Writes the current probe results and a new sandbox, unless the worker is free to do that
+     * itself.
+     */
+    void writeProgress() {
         lock.lock();
         try {
             var input = executing;
             var cached =
                     input == null ? null : context.pods().pod(PodAccessors.uid(input.view().pod()));
             if (input != null && cached != null) {
-                writeProbeResults(input, newest(cached));
+                writeProgress(input, newest(cached));
             }
         } catch (KubernetesClientException e) {
-            LOG.debug("Failed to write probe results, which the next sync will", e);
+            LOG.debug("Failed to write a status, which the next sync will", e);
         } finally {
             lock.unlock();
         }
     }
 
-    private void writeProbeResults(PodStatusInput input, Pod pod) {
+    private void writeProgress(PodStatusInput input, Pod pod) {
         var view =
                 input.view()
                         .with(
                                 pod.getStatus(),
                                 context.prober().health(input.view().observed()),
                                 context.clock().instant());
-        var status =
-                PodStatusGenerator.of(
-                        new PodStatusInput(
-                                view,
-                                input.plan(),
-                                input.messages(),
-                                input.hostIps(),
-                                input.runtimeName(),
-                                input.firstSeen()));
+        var status = PodStatusGenerator.of(input.with(view));
         if (PodStatusGenerator.differs(pod.getStatus(), status)) {
             write(pod, status);
         }

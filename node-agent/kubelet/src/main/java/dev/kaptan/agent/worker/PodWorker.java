@@ -130,7 +130,7 @@ final class PodWorker {
     /** Requests a sync, and writes the new result at once if the worker is busy. May block. */
     void onProbeResult() {
         wake();
-        statusWriter.writeProbeResults();
+        statusWriter.writeProgress();
     }
 
     /** Requests a sync that retries containers whose ConfigMaps or Secrets were missing. */
@@ -303,12 +303,17 @@ final class PodWorker {
     }
 
     private Instant execute(Pod pod, PodStatusInput input) {
+        var progress = input;
         for (var podAction : input.plan().steps()) {
             if (podAction instanceof PodAction.DeletePodObject) {
                 return delete(pod);
             }
             statusWriter.whileExecuting(
-                    input, () -> context.steps().execute(input.view(), podAction, workerState));
+                    progress, () -> context.steps().execute(input.view(), podAction, workerState));
+            if (podAction instanceof PodAction.CreateSandbox) {
+                progress = input.withCreatedSandbox();
+                statusWriter.writeProgressLater(threads);
+            }
         }
         context.runtime().relist();
         return context.clock().instant();
@@ -449,7 +454,8 @@ final class PodWorker {
                         workerState.messages(),
                         context.hostIps(),
                         context.runtime().runtimeName(),
-                        firstSeen);
+                        firstSeen,
+                        false);
         var status = PodStatusGenerator.of(input);
         if (PodStatusGenerator.isTerminal(status) && view.observed().running().isEmpty()) {
             // Release the devices first: once the Pod is reported as terminated, other Pods may get

@@ -2,6 +2,7 @@ package dev.kaptan.agent.worker;
 
 import dev.kaptan.agent.probe.Prober;
 import dev.kaptan.client.trace.PodTracer;
+import dev.kaptan.client.workqueue.DelayScheduler;
 
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,6 +35,7 @@ public record PodWorkerContext(
         Duration syncFrequency,
         List<String> hostIps,
         InstantSource clock,
+        DelayScheduler timers,
         Semaphore syncPermits) {
 
     /** Returns permits without a limit, for syncs that may wait for an image or a grace period. */

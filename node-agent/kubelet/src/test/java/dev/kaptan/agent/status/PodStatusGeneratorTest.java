@@ -38,7 +38,8 @@ class PodStatusGeneratorTest {
                         Map.of(),
                         List.of("192.168.0.1"),
                         "containerd",
-                        FakePodRuntime.NOW));
+                        FakePodRuntime.NOW,
+                        false));
     }
 
     private static PodCondition condition(PodStatus status, String type) {

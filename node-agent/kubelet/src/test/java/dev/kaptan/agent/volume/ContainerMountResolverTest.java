@@ -99,7 +99,7 @@ class ContainerMountResolverTest extends VolumeManagerFixture {
                     a/../$(NAME)      | unable to provision SubPath `a/../n`: must not contain '..'
                     out               | failed to prepare subPath for volumeMount "v" of container "a"
                     file/x            | failed to prepare subPath for volumeMount "v" of container "a"
-                    dangling          | failed to create subPath directory for volumeMount "v" of container "a"
+                    dangling          | failed to prepare subPath for volumeMount "v" of container "a"
                     """)
     void rejectsASubPathInTheKubeletsWords(String subPath, String message) throws Exception {
         var pod = withSpec("volumes: [{name: v, emptyDir: {}}]");

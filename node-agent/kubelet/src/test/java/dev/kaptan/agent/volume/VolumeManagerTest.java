@@ -46,7 +46,7 @@ class VolumeManagerTest extends VolumeManagerFixture {
         assertThatThrownBy(() -> prepare(block))
                 .hasMessage(
                         "MountVolume.SetUp failed for volume \"v\" : hostPath type check failed:"
-                                + " /dev/null is not a block device");
+                                + " /dev/null is not a block device, it's a CharDevice");
     }
 
     @Test

@@ -97,7 +97,10 @@ final class InMemoryNode implements AutoCloseable {
 
     InMemoryNode(Path directory, KubernetesRelease release) throws IOException {
         this.directory = directory;
-        var served = KubeletRecordings.servedFor(release).toString();
+        // The kubelet 1.34 is recorded with two features of 1.35.
+        var served =
+                (release.equals(KubernetesRelease.V1_34) ? KubernetesRelease.V1_35 : release)
+                        .toString();
         cluster = KaptanCluster.builder().inMemory().kubernetesVersion(served).enableOnly().start();
         client = ScenarioPod.inNewNamespace(cluster.client());
         node = ModelSerialization.SHARED.unmarshal(NODE.formatted(release), Node.class);
@@ -318,6 +321,7 @@ final class InMemoryNode implements AutoCloseable {
                                     latency -> {},
                                     Duration.ZERO,
                                     ADDRESSES,
+                                    time,
                                     time,
                                     PodWorkerContext.unlimited()),
                             time.threads);

@@ -48,14 +48,6 @@ final class KubeletRecordings {
         return new KubeletRecordings(Recordings.of("node").getFirst());
     }
 
-    /**
-     * Returns the release at which Kaptan has a kubelet's features: 1.34 is recorded with two of
-     * 1.35.
-     */
-    static KubernetesRelease servedFor(KubernetesRelease kubelet) {
-        return kubelet.equals(KubernetesRelease.V1_34) ? KubernetesRelease.V1_35 : kubelet;
-    }
-
     KubernetesRelease release() {
         return recordings.release();
     }

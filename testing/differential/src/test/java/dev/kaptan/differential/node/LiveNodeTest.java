@@ -34,9 +34,7 @@ class LiveNodeTest {
     void everyDifferenceHasAStatedReason(String engine, @TempDir Path directory)
             throws IOException {
 
-        try (var cluster =
-                RealCluster.kaptan(
-                        directory, engine, KubeletRecordings.servedFor(kubelet.release()))) {
+        try (var cluster = RealCluster.kaptan(directory, engine, kubelet.release())) {
             try (var node = new LiveNode(cluster.kubeconfig(), directory, false)) {
                 var scenarios = NodeScenario.selected();
                 var differences =

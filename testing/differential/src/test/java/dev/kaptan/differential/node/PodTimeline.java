@@ -47,7 +47,8 @@ final class PodTimeline {
     private static final Pattern INTERRUPTED =
             Pattern.compile(
                     "not registered$|failed to sync \\w+ cache|probe failed: ?$|probe"
-                        + " errored(?!.*(executable file not found|permission denied|strconv))");
+                        + " errored(?!.*(executable file not found|permission denied|strconv|port"
+                        + " \\S+ not found))");
 
     /** The part of a message that comes from the container engine. */
     private static final Pattern ENGINE_MESSAGE =

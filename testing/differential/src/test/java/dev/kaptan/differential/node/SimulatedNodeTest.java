@@ -69,7 +69,8 @@ class SimulatedNodeTest {
                                         (each.getKey().endsWith(".state")
                                                         && REFUSED.matcher(each.getValue())
                                                                 .matches())
-                                                || each.getValue().contains("strconv.Atoi")));
+                                                || each.getValue()
+                                                        .contains("port \"absent\" not found")));
                 var expander =
                         new PodExpander(
                                 name,
