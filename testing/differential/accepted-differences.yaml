@@ -194,9 +194,8 @@
   cases: ^node .*, step \d \(pod\)
   values: '^events\.pod(\.ResizeCompleted)?: upstream (ResizeCompleted|Pod resize completed.*), Kaptan <absent>$'
 - area: Nodes
-  difference: After the loss of a sandbox, every running init container or sidecar keeps its restart count. The kubelet resets it for all but the first.
-  reason: Version skew. The kubelet 1.36 keeps it too.
-  releases: ["1.34", "1.35"]
+  difference: After the loss of a sandbox, a running init container or sidecar is never `ContainerStatusUnknown`, and keeps its restart count (upstream, since 1.36).
+  reason: An artifact of the kubelet, which removes those containers before it reads their state.
   cases: '^node generated: .*type=(init|sidecar).* other=sidecar.* step=sandbox'
   values: '^c\.(history|lastState): |^c\.state: upstream (.*) #0(.*), Kaptan \2 #1\3$'
 - area: Nodes
@@ -212,11 +211,11 @@
   cases: '^node generated: .*postStart-fails-twice.*\(delete\)'
   values: '^c\.history: upstream .*#2 Error 1, #1 Error 1, Kaptan'
 - area: Nodes
-  difference: A Pod in a new sandbox is `Pending` again even if its sidecar has a `postStart` hook.
-  reason: Timing. The kubelet writes no status until that sidecar has started.
+  difference: A Pod may show a brief unreadiness or `Pending` that the kubelet skips.
+  reason: Timing. The kubelet writes no status while it restarts a container at once, or runs a sidecar's hook in a new sandbox.
   releases: ["1.37"]
-  cases: '^node generated: type=sidecar .*hook=postStart .*\(kill sandbox\)'
-  values: '^history\.phase: upstream Pending Running, Kaptan Pending Running Pending Running$'
+  cases: '^node (generated: type=sidecar .*hook=postStart .*step=sandbox|files: .*\(exit c 0\))'
+  values: '^history\.(phase: upstream Pending (\w+), Kaptan Pending Running Pending \2|Ready: upstream False True, Kaptan False True False True)$'
 - area: Nodes
   difference: 'On Docker, a Pod with `supplementalGroupsPolicy: Strict` is rejected.'
   reason: A limit of the engine, which always adds the user's groups from the image. The kubelet rejects the Pod on such an engine too.
