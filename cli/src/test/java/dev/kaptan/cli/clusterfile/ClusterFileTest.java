@@ -156,7 +156,7 @@ class ClusterFileTest {
     void aGateIsRefusedOnlyIfItChangesADefault() throws IOException {
         var gates =
                 "featureGates: {EventedPLEG: %s, WatchListClient: %s, MixedProtocolLBService:"
-                    + " %2$s}\n";
+                        + " %2$s}\n";
 
         assertThat(read(KIND + gates.formatted(false, true), Map.of()).notes())
                 .singleElement()

@@ -24,7 +24,7 @@ class PodTemplateHashTest {
     private static PodTemplateSpec template(String list, Boolean optional) {
         var yaml =
                 "spec: {%s: [{env: [{name: A}, {name: B, valueFrom: {fileKeyRef: {optional:"
-                    + " %s}}}]}]}";
+                        + " %s}}}]}]}";
         return new KubernetesSerialization()
                 .unmarshal(yaml.formatted(list, optional), PodTemplateSpec.class);
     }

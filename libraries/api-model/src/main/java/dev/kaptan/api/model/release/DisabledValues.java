@@ -39,7 +39,7 @@ public final class DisabledValues {
                     rules.forbiddenIf(
                             !rules.isEmpty(),
                             "restartPolicyRules are not allowed for init containers with restart"
-                                + " policy Always");
+                                    + " policy Always");
                 } else {
                     requireOwnRestart(init);
                 }
