@@ -1,7 +1,5 @@
 package dev.kaptan.scheduler.device;
 
-import java.util.Collections;
-import java.util.Collection;
 import dev.kaptan.client.resource.ResourceLists;
 
 import io.fabric8.kubernetes.api.model.Container;
@@ -12,6 +10,8 @@ import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestBuilder;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +61,18 @@ final class ExtendedResourceRequests {
         }
         var lacking = new TreeMap<Integer, Long>();
         for (int i = 0; i < initContainers; i++) {
-            long missing = endsEarly(i) ? reuse(lasting.tailMap(i).values(), containers.get(i), resource) : 0;
+            long missing =
+                    endsEarly(i)
+                            ? reuse(lasting.tailMap(i).values(), containers.get(i), resource)
+                            : 0;
             if (missing > 0) {
                 lacking.put(i, missing);
             }
         }
         if (!lacking.isEmpty()) {
             var largest = Collections.max(lacking.entrySet(), Map.Entry.comparingByValue());
-            DeviceRequest shared = request(name(largest.getKey(), resource), deviceClass, largest.getValue());
+            DeviceRequest shared =
+                    request(name(largest.getKey(), resource), deviceClass, largest.getValue());
             requests.add(shared);
             lacking.keySet().forEach(i -> map(containers.get(i), resource, shared));
         }
@@ -76,7 +80,8 @@ final class ExtendedResourceRequests {
 
     /** Returns whether a container ends before the next one starts. */
     private boolean endsEarly(int container) {
-        return container < initContainers && !"Always".equals(containers.get(container).getRestartPolicy());
+        return container < initContainers
+                && !"Always".equals(containers.get(container).getRestartPolicy());
     }
 
     /** Returns how many devices the container still lacks. */

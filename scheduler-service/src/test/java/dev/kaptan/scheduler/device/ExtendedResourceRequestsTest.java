@@ -55,16 +55,24 @@ class ExtendedResourceRequestsTest {
     @Test
     void initContainersReuseLaterSidecarsAndShareWhatTheyStillLack() {
         var sidecar = container("sidecar", 1).edit().withRestartPolicy("Always").build();
-        var spec = new PodSpecBuilder().withInitContainers(container("first", 3), sidecar, container("last", 3)).withContainers(container("main", 1)).build();
+        var spec =
+                new PodSpecBuilder()
+                        .withInitContainers(container("first", 3), sidecar, container("last", 3))
+                        .withContainers(container("main", 1))
+                        .build();
 
         var converted = new ExtendedResourceRequests(spec, Map.of(GPU, "gpus"));
 
         assertThat(converted.requests())
                 .map(each -> each.getName() + " " + each.getExactly().getCount())
-                .containsExactly("container-1-request-1 1", "container-2-request-1 2", "container-3-request-1 1");
+                .containsExactly(
+                        "container-1-request-1 1",
+                        "container-2-request-1 2",
+                        "container-3-request-1 1");
         assertThat(converted.mappings())
                 .filteredOn(each -> each.getContainerName().equals("first"))
                 .map(each -> each.getRequestName())
-                .containsExactly("container-1-request-1", "container-3-request-1", "container-2-request-1");
+                .containsExactly(
+                        "container-1-request-1", "container-3-request-1", "container-2-request-1");
     }
 }

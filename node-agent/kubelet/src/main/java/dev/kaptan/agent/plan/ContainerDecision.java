@@ -149,7 +149,7 @@ sealed interface ContainerDecision {
             PodContainer spec, Container running, PodSnapshot view) {
         if (spec.role() == PodContainer.ContainerRole.INIT) {
             // As upstream, it runs to its end even if its image changes.
- return resized(spec, running, view);
+            return resized(spec, running, view);
         }
         var grace = PodAccessors.gracePeriod(view.pod());
         if (!spec.hash().equals(running.labels().get(ContainerLabels.HASH))) {

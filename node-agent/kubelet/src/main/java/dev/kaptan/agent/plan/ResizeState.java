@@ -50,7 +50,6 @@ public record ResizeState(
                     var size = latest == null ? null : sizes.get(latest.id());
                     return ObservedPod.isRunning(latest)
                             && size != null
-                            
                             && !size.isEquivalentTo(ResizableResources.of(desired));
                 });
     }

@@ -51,7 +51,9 @@ class ResizePlansTest {
 
     @Test
     void resizesARunningInitContainer() {
-        var pod = TestPods.withInits(TestPods.pod("Always", container("a", "1Gi")), container("init", "2Gi"));
+        var pod =
+                TestPods.withInits(
+                        TestPods.pod("Always", container("a", "1Gi")), container("init", "2Gi"));
         var podRuntime = new FakePodRuntime(pod).sandbox(0, true);
         podRuntime.running("init", 0);
         setCurrentSize(podRuntime, 0, "limits.memory=1Gi");

@@ -3,8 +3,6 @@ package dev.kaptan.runtime.cri;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 
 import dev.kaptan.cri.api.Cri.AuthConfig;
 import dev.kaptan.cri.api.Cri.ImageFsInfoRequest;
@@ -39,8 +37,6 @@ final class CriImageClient {
      * registry itself.
      */
     private static final Duration PULL_TIMEOUT = Duration.ofHours(2);
-
-    
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
