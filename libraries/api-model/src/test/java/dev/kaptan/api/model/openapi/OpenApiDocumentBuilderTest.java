@@ -52,6 +52,7 @@ class OpenApiDocumentBuilderTest {
                         "AzureDiskVolumeSource",
                         "ContainerPort",
                         "DeviceToleration",
+                        "FileKeySelector",
                         "GRPCAction",
                         "ISCSIPersistentVolumeSource",
                         "ISCSIVolumeSource",
