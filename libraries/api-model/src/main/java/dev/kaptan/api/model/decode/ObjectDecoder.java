@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.decode;
 
+import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;

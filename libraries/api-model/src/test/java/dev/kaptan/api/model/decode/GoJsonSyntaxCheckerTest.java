@@ -1,5 +1,6 @@
 package dev.kaptan.api.model.decode;
 
+import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;

@@ -1,6 +1,6 @@
 package dev.kaptan.api.model.builtin.config;
 
-import dev.kaptan.api.model.decode.EmbeddedJson;
+import dev.kaptan.api.model.schema.EmbeddedJson;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
 import dev.kaptan.api.model.validation.Field;

@@ -1,4 +1,4 @@
-package dev.kaptan.api.model.decode;
+package dev.kaptan.api.model.schema;
 
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +8,7 @@ import tools.jackson.core.StreamReadConstraints;
  * Finds the first syntax error in JSON text and describes it as Go's {@code encoding/json} does,
  * because upstream passes those messages to users.
  */
-final class GoJsonSyntaxChecker {
+public final class GoJsonSyntaxChecker {
 
     /** The nesting depth at which the scan stops without reporting a syntax error. */
     private static final int MAX_DEPTH = StreamReadConstraints.DEFAULT_MAX_DEPTH;
@@ -30,7 +30,7 @@ final class GoJsonSyntaxChecker {
     }
 
     /** Returns the first syntax error, or null if there is none. */
-    static @Nullable String error(byte[] text) {
+    public static @Nullable String error(byte[] text) {
         var scan = new GoJsonSyntaxChecker(text);
         try {
             scan.value(0);

@@ -1,8 +1,7 @@
-package dev.kaptan.api.model.decode;
+package dev.kaptan.api.model.schema;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.api.model.schema.TypeMismatchException;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeType;
