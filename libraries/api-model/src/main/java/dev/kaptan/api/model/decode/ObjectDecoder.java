@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.decode;
 
-import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 import dev.kaptan.api.model.custom.CustomResourceSchema;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;
@@ -10,6 +9,7 @@ import dev.kaptan.api.model.kind.Kind;
 import dev.kaptan.api.model.protobuf.ProtobufDecoder;
 import dev.kaptan.api.model.schema.FieldTypeChecker;
 import dev.kaptan.api.model.schema.FieldValueCanonicalizer;
+import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 import dev.kaptan.api.model.schema.TypeMismatchException;
 import dev.kaptan.api.model.schema.UnknownFieldPruner;
 import dev.kaptan.api.model.status.ApiException;

@@ -1,6 +1,5 @@
 package dev.kaptan.api.model.decode;
 
-import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -8,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package dev.kaptan.api.model.decode;
 
-import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kaptan.api.model.UpstreamFixtures;
 import dev.kaptan.api.model.json.GoValueNormalizer;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
+import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;

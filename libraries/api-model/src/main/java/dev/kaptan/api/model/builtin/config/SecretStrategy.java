@@ -1,8 +1,8 @@
 package dev.kaptan.api.model.builtin.config;
 
-import dev.kaptan.api.model.schema.EmbeddedJson;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.kind.KindStrategy;
+import dev.kaptan.api.model.schema.EmbeddedJson;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.x509.KeyPairCheck;
 

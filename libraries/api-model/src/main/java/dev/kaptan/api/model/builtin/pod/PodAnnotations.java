@@ -2,9 +2,9 @@ package dev.kaptan.api.model.builtin.pod;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kaptan.api.model.schema.EmbeddedJson;
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.names.PathValidation;
+import dev.kaptan.api.model.schema.EmbeddedJson;
 import dev.kaptan.api.model.validation.Field;
 import dev.kaptan.helpers.GoStrings;
 
