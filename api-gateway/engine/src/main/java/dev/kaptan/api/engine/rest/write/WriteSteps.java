@@ -16,12 +16,12 @@ import dev.kaptan.api.model.kind.ObjectValidation;
 import dev.kaptan.api.model.kind.SubresourceStrategy;
 import dev.kaptan.api.model.names.NameGenerator;
 import dev.kaptan.api.model.release.DisabledFields;
-import dev.kaptan.api.model.release.DisabledValues;
 import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.release.ReleaseMessages;
 import dev.kaptan.api.model.schema.EmptyFields;
 import dev.kaptan.api.model.status.ApiException;
 import dev.kaptan.api.model.status.Status.Cause;
+import dev.kaptan.api.model.validation.DisabledValues;
 import dev.kaptan.plugin.admission.AdmissionRequest.Operation;
 
 import org.jspecify.annotations.Nullable;

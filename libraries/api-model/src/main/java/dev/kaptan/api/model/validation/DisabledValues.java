@@ -1,7 +1,8 @@
-package dev.kaptan.api.model.release;
+package dev.kaptan.api.model.validation;
 
+import dev.kaptan.api.model.release.FeatureGate;
+import dev.kaptan.api.model.release.KubernetesRelease;
 import dev.kaptan.api.model.status.Status.Cause;
-import dev.kaptan.api.model.validation.Field;
 
 import org.jspecify.annotations.Nullable;
 
