@@ -109,13 +109,13 @@
   reason: Version skew. They name other fields, or show the error of a Go library.
   releases: ["1.36"]
   cases: '^generated Resource(Claim|Slice)/.*/(shareID=|requestPolicy/)'
-  values: '^causes\.\S+shareID: |^code: upstream 422 .*, Kaptan 422'
+  values: '^causes\.\S+shareID: |^code: upstream 422 \[\S+validRange\.\w+], Kaptan 422 \[\S+validRange\.\w+]$'
 - area: API requests
   difference: A claim's `tolerations` and `distinctAttribute` are validated, and so is each restart rule of a sidecar.
   reason: Version skew. Kubernetes 1.35 does not enable them, and stores the first two unchecked.
   releases: ["1.35"]
   cases: '^generated (ResourceClaim.*/(tolerations|distinctAttribute)|Pod/.*/initContainers/./restartPolicyRules)'
-  values: '^code: .*Kaptan 422'
+  values: '^code: upstream (201|422 \[\S+(matchAttribute|restartPolicyRules)]), Kaptan 422 \[\S+\.(tolerations|distinctAttribute|restartPolicyRules)\W'
 - area: Custom resources
   difference: A MAC address needs no separators, and the schema of `metadata` may not have `example` or `externalDocs`.
   reason: Version skew. Later releases do so, and schemas are checked without the release.
@@ -185,7 +185,7 @@
   difference: A container's restart does not wait for the last sidecar, and an init container in a new sandbox has a `lastState`.
   reason: Version skew. The kubelet 1.37 does so.
   releases: ["1.34", "1.35", "1.36"]
-  cases: '^node lifecycle: (a restart waits for the last sidecar.*step 3|init containers run again.*step 3)'
+  cases: '^node lifecycle: (a container exits while the last sidecar.*step 3|init containers run again.*step 3)'
   values: '^(c\.|condition\.\w*Ready|i\.lastState)'
 - area: Nodes
   difference: A new Pod with resources never gets a `ResizeCompleted` Event without a resize.

@@ -54,7 +54,7 @@ scenarios:
   - pod: {initContainers: [{name: s, restartPolicy: Always, startupProbe: {exec: ok hang, timeoutSeconds: 600}}, {name: i}]}
   - exit s 1
   - exit i 0
-  a restart waits for the last sidecar if no container runs:
+  a container exits while the last sidecar starts again:
   - pod: {initContainers: [{name: s, restartPolicy: Always, startupProbe: {exec: ok hang, timeoutSeconds: 600}}]}
   - exit s 1
   - exit c 1

@@ -10,7 +10,6 @@ import dev.kaptan.runtime.EnvironmentVariable;
 import dev.kaptan.runtime.Mount;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,10 +59,7 @@ record ContainerEditor(KubeletDirectory kubelet, CdiDeviceInjector cdi) {
         }
         spec.mounts().forEach(own -> byPath.remove(own.containerPath()));
         for (var mount : byPath.values()) {
-            var source = Path.of(mount.hostPath());
-            if (Files.notExists(source)) {
-                DirectoryModes.create(source, DirectoryModes.PUBLIC);
-            }
+            DirectoryModes.createIfMissing(Path.of(mount.hostPath()));
         }
         return List.copyOf(byPath.values());
     }

@@ -28,6 +28,7 @@ public record ResizeState(
         @Nullable String message,
         @Nullable String error) {
 
+    public static final String PENDING_CONDITION = "PodResizePending";
     public static final ResizeState NONE = new ResizeState(Map.of(), null, null, null, null);
 
     public ResizeState {

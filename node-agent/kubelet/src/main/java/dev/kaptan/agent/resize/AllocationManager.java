@@ -13,7 +13,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -146,32 +148,32 @@ public final class AllocationManager {
     /** Includes the growth of those whose resizes come before this Pod's, and fit. */
     private ComputeResourceAmounts usedByOthers(Pod pod, ComputeResourceAmounts own) {
         var uid = PodAccessors.uid(pod);
-        var others =
-                pods.get().stream()
-                        .filter(other ->
-                                !PodAccessors.uid(other).equals(uid)
-                                        && !PodAccessors.isTerminal(other))
-                        .sorted(ResizeOrder.FIRST)
-                        .toList();
-        var used =
-                others.stream()
-                        .map(this::allocatedResources)
-                        .reduce(own, ComputeResourceAmounts::plus);
-        for (var other : others) {
-            if (ResizeOrder.FIRST.compare(other, pod) < 0 && !PodAccessors.isDeleted(other)) {
-                used = withResizeOf(other, used);
+        var used = own;
+        var earlier = new ArrayList<Resize>();
+        for (var other : pods.get()) {
+            if (!PodAccessors.uid(other).equals(uid) && !PodAccessors.isTerminal(other)) {
+                var allocated = allocatedResources(other);
+                used = used.plus(allocated);
+                if (ResizeOrder.FIRST.compare(other, pod) < 0 && !PodAccessors.isDeleted(other)) {
+                    earlier.add(new Resize(other, allocated));
+                }
             }
+        }
+        earlier.sort(Comparator.comparing(Resize::pod, ResizeOrder.FIRST));
+        for (var resize : earlier) {
+            used = with(resize, used);
         }
         return used.minus(own);
     }
 
-    private ComputeResourceAmounts withResizeOf(Pod pod, ComputeResourceAmounts used) {
-        var requested = PodRequests.of(pod);
-        var allocated = allocatedResources(pod);
-        var rest = used.minus(allocated);
-        return ResizeAdmissionResult.of(requested, allocated, rest, allocatable.get())
+    private record Resize(Pod pod, ComputeResourceAmounts allocated) {}
+
+    private ComputeResourceAmounts with(Resize resize, ComputeResourceAmounts used) {
+        var requested = PodRequests.of(resize.pod());
+        var rest = used.minus(resize.allocated());
+        return ResizeAdmissionResult.of(requested, resize.allocated(), rest, allocatable.get())
                         instanceof ResizeAdmissionResult.Accepted
-                ? rest.plus(requested.max(allocated))
+                ? rest.plus(requested.max(resize.allocated()))
                 : used;
     }
 

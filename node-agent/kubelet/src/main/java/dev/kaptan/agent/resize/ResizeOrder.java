@@ -1,5 +1,7 @@
 package dev.kaptan.agent.resize;
 
+import dev.kaptan.agent.plan.ResizeState;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 
@@ -31,7 +33,8 @@ final class ResizeOrder {
         return pod.getStatus() == null
                 ? null
                 : pod.getStatus().getConditions().stream()
-                        .filter(condition -> condition.getType().equals("PodResizePending"))
+                        .filter(condition ->
+                                condition.getType().equals(ResizeState.PENDING_CONDITION))
                         .findFirst()
                         .map(PodCondition::getLastTransitionTime)
                         .orElse(null);

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 final class PodConditionGenerator {
     static final String BY_KUBELET = "TerminationByKubelet";
 
-    private static final String RESIZE_PENDING = "PodResizePending";
     private static final String RESIZE_IN_PROGRESS = "PodResizeInProgress";
     private static final String RESTARTING = "AllContainersRestarting";
     private static final String DISRUPTION = "DisruptionTarget";
@@ -35,7 +34,7 @@ final class PodConditionGenerator {
                     "ContainersReady",
                     "Ready",
                     "PodScheduled",
-                    RESIZE_PENDING,
+                    ResizeState.PENDING_CONDITION,
                     RESIZE_IN_PROGRESS,
                     RESTARTING);
 
@@ -89,7 +88,10 @@ final class PodConditionGenerator {
         if (resizing.pendingReason() != null) {
             conditions.add(
                     condition(
-                            RESIZE_PENDING, "True", resizing.pendingReason(), resizing.message()));
+                            ResizeState.PENDING_CONDITION,
+                            "True",
+                            resizing.pendingReason(),
+                            resizing.message()));
         }
         if (ResizeState.isInProgress(input.view())) {
             var reason = resizing.error() == null ? null : "Error";

@@ -11,6 +11,13 @@ public final class DirectoryModes {
 
     private DirectoryModes() {}
 
+    /** Creates a {@link #PUBLIC} directory unless a file of any type is there. */
+    public static void createIfMissing(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            create(path, PUBLIC);
+        }
+    }
+
     /** Creates a directory unless it exists. Missing parents get {@link #PUBLIC}. */
     public static void create(Path directory, int mode) throws IOException {
         if (Files.isDirectory(directory)) {

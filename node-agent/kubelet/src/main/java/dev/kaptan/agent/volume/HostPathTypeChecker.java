@@ -49,11 +49,7 @@ final class HostPathTypeChecker {
             throws IOException {
         var type = hostPathType == null || remount ? "" : hostPathType;
         switch (type) {
-            case "" -> {
-                if (!Files.exists(path)) {
-                    createDirectory(path);
-                }
-            }
+            case "" -> DirectoryModes.createIfMissing(path);
             case "DirectoryOrCreate" -> createDirectory(path);
             case "FileOrCreate" -> createFile(path);
             case "Directory" -> require(Files.isDirectory(path), path, "a directory");
@@ -68,9 +64,7 @@ final class HostPathTypeChecker {
     }
 
     private static void createDirectory(Path path) throws IOException {
-        if (!Files.exists(path)) {
-            DirectoryModes.create(path, DirectoryModes.PUBLIC);
-        }
+        DirectoryModes.createIfMissing(path);
         require(Files.isDirectory(path), path, "a directory");
     }
 

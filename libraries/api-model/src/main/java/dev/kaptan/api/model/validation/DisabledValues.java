@@ -19,10 +19,11 @@ public final class DisabledValues {
 
     public static List<Cause> causes(
             KubernetesRelease release, ObjectNode object, @Nullable ObjectNode old) {
-        return release.enables(FeatureGate.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS)
-                        || (old != null && !restartsOfAll(old).isEmpty())
-                ? List.of()
-                : restartsOfAll(object);
+        if (release.enables(FeatureGate.RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS)) {
+            return List.of();
+        }
+        var causes = restartsOfAll(object);
+        return causes.isEmpty() || old == null || restartsOfAll(old).isEmpty() ? causes : List.of();
     }
 
     private static List<Cause> restartsOfAll(ObjectNode object) {

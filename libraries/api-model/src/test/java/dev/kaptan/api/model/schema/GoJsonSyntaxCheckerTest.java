@@ -1,4 +1,4 @@
-package dev.kaptan.api.model.decode;
+package dev.kaptan.api.model.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kaptan.api.model.json.Json;
 import dev.kaptan.api.model.json.MalformedBodyException;
-import dev.kaptan.api.model.schema.GoJsonSyntaxChecker;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
