@@ -31,7 +31,7 @@ class LaunchArgumentsTest {
     @Test
     void readsTheCommandLineOfACluster() throws IOException {
         var command = new ArrayList<>(COMMANDS.cluster(List.of("-Dkaptan.log=/my data/a=b")));
-        command.addAll(1, COMMANDS.heapOptions(1L << 30));
+        command.addAll(1, COMMANDS.heapOptions(1L << 30, 0));
 
         var launch = parse(command, "run", "--nodes=2");
 

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The certificates to create and the names in them.
  *
- * @param server the URL in the admin kubeconfig
+ * @param server the URL in the admin kubeconfig; null for no administrator
  * @param internalServer the URL in the services' kubeconfigs
  * @param hosts the hostnames and addresses of the servers
  * @param serviceAddress the first IP of the Service CIDR, at which Pods reach the API
@@ -19,7 +19,7 @@ import java.util.Set;
  * @param context the name of the administrator's context; null to derive it from the cluster's
  */
 public record CertificateSubjects(
-        String server,
+        @Nullable String server,
         String internalServer,
         List<String> hosts,
         String serviceAddress,
@@ -39,7 +39,7 @@ public record CertificateSubjects(
     static final CertificateProfile FRONT_PROXY_CLIENT =
             CertificateProfile.component("front-proxy-client");
     static final CertificateProfile ETCD_CLIENT =
-            CertificateProfile.client("kube-apiserver-etcd-client");
+            CertificateProfile.component("kube-apiserver-etcd-client");
 
     public CertificateSubjects {
         hosts = List.copyOf(hosts);
@@ -66,16 +66,23 @@ public record CertificateSubjects(
         }
     }
 
+    /** Saves the only RSA key, which takes longer than all other keys together. */
+    public CertificateSubjects withoutAdministrator() {
+        return new CertificateSubjects(null, internalServer, hosts, serviceAddress, nodes, context);
+    }
+
     /** An API user with its own kubeconfig. */
     record Client(String file, String server, CertificateProfile profile) {}
 
     List<Client> clients() {
         var all = new ArrayList<Client>();
-        all.add(
-                new Client(
-                        ADMINISTRATOR,
-                        server,
-                        CertificateProfile.client("kubernetes-admin", "system:masters")));
+        if (server != null) {
+            all.add(
+                    new Client(
+                            ADMINISTRATOR,
+                            server,
+                            CertificateProfile.client("kubernetes-admin", "system:masters")));
+        }
         all.add(
                 new Client(
                         "scheduler.conf",

@@ -123,7 +123,7 @@ public final class EmbeddedNode implements RealNodes, AutoCloseable {
                             networks.services(engine, null),
                             null);
             pki = new ClusterPki(directory, Clock.systemUTC());
-            pki.ensure(ClusterProcess.subjects(options));
+            pki.ensure(ClusterProcess.subjects(options).withoutAdministrator());
             rootCa = FileLimit.SETTINGS.readString(pki.file("ca.crt"));
             settings = ServiceSettings.of(options, pki);
             listen();

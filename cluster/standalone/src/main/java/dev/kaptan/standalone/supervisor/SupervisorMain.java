@@ -171,7 +171,11 @@ public record SupervisorMain(
         var given = restart ? List.<String>of() : flags;
         var config = processSettings(given);
         var args = new ArrayList<>(process);
-        args.addAll(1, Installation.current().commandLines().heapOptions(heapBytes(config)));
+        args.addAll(
+                1,
+                Installation.current()
+                        .commandLines()
+                        .heapOptions(heapBytes(config), layout().storeBytes()));
         args.addAll(List.of(command, "--data-dir", dataDirectory.toString()));
         args.addAll(given);
         var builder =

@@ -235,6 +235,20 @@ class ClusterPkiTest {
         assertThat(algorithms.values()).containsOnly("EC");
     }
 
+    @Test
+    void aClusterWithoutAnAdministratorHasNoRsaKey() throws Exception {
+        pkiAt(START).ensure(SUBJECTS.withoutAdministrator());
+
+        assertThat(directory.resolve("kubeconfig")).doesNotExist();
+        try (var files = Files.walk(directory)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".crt")))
+                    .isNotEmpty()
+                    .allSatisfy(file ->
+                            assertThat(PemFiles.readCertificate(file).getPublicKey().getAlgorithm())
+                                    .isEqualTo("EC"));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -71,7 +71,7 @@ final class NodeAgentProcess implements Component {
         var settings =
                 new ArrayList<>(
                         lines.heapOptions(
-                                Math.min(MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory())));
+                                Math.min(MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory()), 0));
         settings.add("-D" + NodeNamespace.PROPERTY + "=" + network.sysfs(node));
         var command = new ArrayList<>(lines.cluster(settings));
         command.addAll(

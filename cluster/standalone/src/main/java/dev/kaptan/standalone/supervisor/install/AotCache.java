@@ -125,7 +125,7 @@ public record AotCache(Installation installation) {
             return;
         }
         var command = new ArrayList<>(installation.commandLines().cluster(List.of()));
-        command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
+        command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES, 0));
         command.removeLast();
         command.addAll(List.of("-XX:AOTMode=on", "-Xlog:aot=warning::none", "-version"));
         var jvm = Program.of(command).await();
@@ -155,7 +155,7 @@ public record AotCache(Installation installation) {
                                 trainingOptions(output),
                                 classPathArgument(),
                                 CommandLineBuilder.MAIN_CLASS));
-        command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES));
+        command.addAll(1, HeapOptions.of(TRAINING_HEAP_BYTES, 0));
         return command;
     }
 

@@ -27,8 +27,12 @@ public sealed interface CommandLineBuilder permits JvmCommandLineBuilder, Native
      */
     List<String> cluster(List<String> properties) throws IOException;
 
-    /** Returns the options for a heap limit in bytes. They belong right after the program. */
-    List<String> heapOptions(long limit);
+    /**
+     * Returns the options for a heap limit in bytes. They belong right after the program.
+     *
+     * @param stored the bytes of the store's files, which the process will load
+     */
+    List<String> heapOptions(long limit, long stored);
 
     /** Like {@link #cluster}, for a server that lives only as long as a test suite. */
     List<String> testServer(List<String> properties, String mainClass) throws IOException;

@@ -46,12 +46,18 @@ final class HeapOptions {
 
     private HeapOptions() {}
 
-    /** Returns the options for a heap limit in bytes. */
-    static List<String> of(long limit) {
+    /**
+     * Returns the options for a heap limit in bytes.
+     *
+     * @param stored the bytes of the store's files. The heap starts with room for them, because it
+     *     would be marked again at each small step of its growth.
+     */
+    static List<String> of(long limit, long stored) {
+        long initial = Math.min(Math.max(INITIAL_BYTES, 2 * stored), limit / 4);
         var sizes =
                 Stream.of(
                         "-Xmx" + (limit >> 20) + "m",
-                        "-XX:InitialHeapSize=" + Math.min(INITIAL_BYTES, limit / 4),
+                        "-XX:InitialHeapSize=" + initial,
                         "-XX:MinHeapSize=16m",
 
                         // Loading the classes of a start is no reason for a collection.

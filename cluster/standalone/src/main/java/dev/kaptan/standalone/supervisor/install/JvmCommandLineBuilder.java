@@ -61,8 +61,8 @@ record JvmCommandLineBuilder(Installation installation) implements CommandLineBu
     }
 
     @Override
-    public List<String> heapOptions(long limit) {
-        return HeapOptions.of(limit);
+    public List<String> heapOptions(long limit, long stored) {
+        return HeapOptions.of(limit, stored);
     }
 
     /** It uses the AOT cache if a cluster has created it, which takes longer than most suites. */

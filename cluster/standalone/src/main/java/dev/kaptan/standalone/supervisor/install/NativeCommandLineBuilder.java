@@ -16,7 +16,7 @@ record NativeCommandLineBuilder(Path program) implements CommandLineBuilder {
     }
 
     @Override
-    public List<String> heapOptions(long limit) {
+    public List<String> heapOptions(long limit, long stored) {
         return List.of(
                 "-Xmx" + (limit >> 20) + "m",
                 "-Xmn" + (Math.min(MAX_YOUNG_BYTES, limit / 4) >> 20) + "m");

@@ -18,7 +18,7 @@ class HeapOptionsTest {
         var command =
                 new ArrayList<>(
                         List.of(Installation.current().commandLines().program().toString()));
-        command.addAll(HeapOptions.of(mebibytes << 20));
+        command.addAll(HeapOptions.of(mebibytes << 20, 100_000_001));
         command.addAll(List.of("-Xlog:gc", "-version"));
 
         var jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -26,5 +26,13 @@ class HeapOptionsTest {
 
         assertThat(output).contains("Using " + collector).doesNotContainIgnoringCase("warning");
         assertThat(jvm.waitFor()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4096, 0, 128", "4096, 20, 128", "4096, 300, 600", "4096, 9000, 1024"})
+    void theHeapStartsWithRoomForTheStoreWithinAQuarterOfItsLimit(
+            long limit, long stored, long initial) {
+        assertThat(HeapOptions.of(limit << 20, stored << 20))
+                .contains("-XX:InitialHeapSize=" + (initial << 20));
     }
 }
