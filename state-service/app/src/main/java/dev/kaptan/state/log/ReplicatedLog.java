@@ -27,6 +27,11 @@ public interface ReplicatedLog<R> extends AutoCloseable {
      */
     CompletableFuture<R> submit(byte[] entry);
 
+    /** Returns how many entries are worth submitting at once. Two keep a disk busy. */
+    default int maxEntriesInFlight() {
+        return 2;
+    }
+
     /**
      * Like {@link #append}, but throws {@link ReplicatedLogException} with NO_LEADER unless this
      * member is the leader. Use it for decisions that only the leader can make, such as expiring a

@@ -24,9 +24,6 @@ import java.util.function.LongSupplier;
  */
 final class CommandQueue {
 
-    /** The maximum number of log entries in flight; two keep the disk busy. */
-    private static final int SLOTS = 2;
-
     /**
      * The target size of a batch. Leaves space for one more maximum-size command within the log's 4
      * MiB entry limit.
@@ -47,23 +44,26 @@ final class CommandQueue {
     private final CommandStats commandStats;
     private final LongSupplier nanoClock;
     private final ConcurrentLinkedQueue<PendingCommand> queue = new ConcurrentLinkedQueue<>();
-    private final Semaphore slots = new Semaphore(SLOTS);
+    private final Semaphore slots;
 
     /**
      * Creates a queue.
      *
      * @param log submits an entry, like {@link ReplicatedLog#submit}
+     * @param maxInFlight as {@link ReplicatedLog#maxEntriesInFlight}
      * @param executor sends the waiting commands when an earlier batch completes
      * @param nanoClock a clock like {@link System#nanoTime}
      */
     CommandQueue(
             Function<byte[], CompletableFuture<List<CommandOutcome>>> log,
+            int maxInFlight,
             Executor executor,
             CommandStats commandStats,
             LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.commandStats = commandStats;
         this.log = log;
+        this.slots = new Semaphore(maxInFlight);
         this.executor = executor;
     }
 

@@ -32,7 +32,12 @@ public final class StateStore {
         this.log = log;
         this.stateMachine = stateMachine;
         this.commands =
-                new CommandQueue(log::submit, executor, stateMachine.activity(), System::nanoTime);
+                new CommandQueue(
+                        log::submit,
+                        log.maxEntriesInFlight(),
+                        executor,
+                        stateMachine.activity(),
+                        System::nanoTime);
     }
 
     /**

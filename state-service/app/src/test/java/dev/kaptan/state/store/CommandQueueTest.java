@@ -37,7 +37,7 @@ class CommandQueueTest {
     private boolean closing;
     private long now;
     private final CommandQueue queue =
-            new CommandQueue(this::take, this::runLater, commandStats, () -> now);
+            new CommandQueue(this::take, 2, this::runLater, commandStats, () -> now);
 
     private CompletableFuture<List<CommandOutcome>> take(byte[] entry) {
         var submitted =
@@ -78,6 +78,21 @@ class CommandQueueTest {
             assertThat(later).isEmpty();
         }
         assertThat(commandStats.pending()).isZero();
+    }
+
+    @Test
+    void aLogThatAppendsInTurnGetsAllWaitingCommandsInOneEntry() {
+        var inTurn = new CommandQueue(this::take, 1, this::runLater, commandStats, () -> now);
+        var outcomes =
+                IntStream.range(0, 9)
+                        .mapToObj(i -> inTurn.submit(new StoreCommand.Compact(1)))
+                        .toList();
+
+        log.getFirst().succeed();
+        runAll();
+
+        assertThat(outcomes.getFirst()).isDone();
+        assertThat(log).extracting(SubmittedEntry::commands).containsExactly(1, 8);
     }
 
     @Test

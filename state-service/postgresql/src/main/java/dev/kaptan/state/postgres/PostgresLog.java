@@ -79,6 +79,12 @@ final class PostgresLog implements ReplicatedLog<List<CommandOutcome>> {
         return CompletableFuture.supplyAsync(() -> append(entry), Thread::startVirtualThread);
     }
 
+    /** A second entry would only wait for the lock, and take no further commands meanwhile. */
+    @Override
+    public int maxEntriesInFlight() {
+        return 1;
+    }
+
     /**
      * Catches up with the newest committed entry, which covers every write that any instance
      * acknowledged.
