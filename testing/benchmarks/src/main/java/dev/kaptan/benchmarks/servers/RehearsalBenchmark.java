@@ -139,6 +139,9 @@ public final class RehearsalBenchmark implements Benchmark {
                     Target.atMost(1),
                     Target.atMost(0.4));
         }
+        if (options.selection.sides().contains(Side.BASELINE)) {
+            return table.report(); // it may not run real Pods
+        }
         try (var planes = new ControlPlanes(options, "embedded", UpstreamNode.isolated(), null)) {
             table.add(
                     "The same with real Pods, s",

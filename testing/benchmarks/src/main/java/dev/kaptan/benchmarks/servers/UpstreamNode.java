@@ -50,6 +50,7 @@ record UpstreamNode(UpstreamControlPlane plane, String cgroup, Path plugins)
             cgroupRoot: /%s
             featureGates: {KubeletInUserNamespace: true}
             protectKernelDefaults: true
+            failCgroupV1: false
             failSwapOn: false
             resolvConf: ""
             evictionHard: {memory.available: 100Mi}
