@@ -13,7 +13,7 @@ public final class DirectoryModes {
 
     /** Creates a {@link #PUBLIC} directory unless a file of any type is there. */
     public static void createIfMissing(Path path) throws IOException {
-        if (!Files.exists(path)) {
+        if (Files.notExists(path)) {
             create(path, PUBLIC);
         }
     }
