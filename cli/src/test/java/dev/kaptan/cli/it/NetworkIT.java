@@ -10,6 +10,7 @@ import dev.kaptan.testing.ExternalCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Map;
 
 /** Tests Services, Ingresses and NetworkPolicies between the host and real Pods. */
 @NeedsEngine
+@Tag("nightly")
 class NetworkIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 
 /** Builds the projects in cluster/examples against the installed artifacts, as their users do. */
+@Tag("nightly")
 class ClusterExamplesIT {
 
     @TempDir private Path project;
@@ -33,13 +34,11 @@ class ClusterExamplesIT {
 
     /** It needs Docker, and the store needs Java 25. */
     @Test
-    @Tag("nightly")
     void anApplicationKeepsItsClusterInPostgresql() throws Exception {
         build("spring-application", 1, Path.of(System.getProperty("java.home")));
     }
 
     @Test
-    @Tag("nightly")
     void anApplicationInMemoryRunsWithoutTheLibrariesOfTheStores() throws Exception {
         FileSystemUtils.copyRecursively(Path.of("../examples/admission-plugin"), project);
 

@@ -36,7 +36,7 @@ import java.util.Map;
 
 /** Tests an agent on a host that cannot install packet rules. */
 @EnabledOnOs(OS.LINUX)
-@Tag("integration")
+@Tag("nightly")
 class MissingRulesTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

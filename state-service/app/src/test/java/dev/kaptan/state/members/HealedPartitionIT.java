@@ -6,6 +6,7 @@ import dev.kaptan.testing.PartitioningProxy;
 import dev.kaptan.testing.Polling;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 
 /** Tests members whose connections stay silent after a partition. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "127.0.0.2 is a loopback address on Linux only")
+@Tag("nightly")
 class HealedPartitionIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -27,7 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-@Tag("integration")
+@Tag("nightly")
 class StoreMigrationTest {
 
     private static final int KEYS = 450;

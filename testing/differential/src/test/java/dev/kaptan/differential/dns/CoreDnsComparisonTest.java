@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * and its unit tests have the expected responses: wildcards, names below an ExternalName, chains of
  * more than eight aliases, and TXT queries for missing names.
  */
-@Tag("integration")
+@Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CoreDnsComparisonTest {
 
